@@ -30,8 +30,12 @@ public final class EmbeddedPostgres implements AutoCloseable {
     private final CompletableFuture<Void> ready = new CompletableFuture<>();
     private volatile @Nullable Postmaster postmaster;
     private volatile boolean closing;
+    private final boolean endsWithProcess;
+    private volatile @Nullable KillGuard guard;
 
-    private EmbeddedPostgres(PostgresHome home, @Nullable Postmaster orphan, int port, Password password) {
+    private EmbeddedPostgres(
+            PostgresHome home, @Nullable Postmaster orphan, int port, Password password, boolean endsWithProcess) {
+        this.endsWithProcess = endsWithProcess;
         this.home = home;
         this.postmaster = orphan;
         this.port = port;
@@ -43,18 +47,32 @@ public final class EmbeddedPostgres implements AutoCloseable {
     /**
      * Begins to start the server below a node's data directory and returns at once; {@link #awaitReady} tells how it went.
      *
-     * @throws EmbeddedPostgresException if it is clear already that it cannot start
+     * @throws EmbeddedPostgresException if it is clear already that it cannot start, or if its database has moved
      */
     public static EmbeddedPostgres launch(Path dataDirectory) {
+        return launch(dataDirectory, false);
+    }
+
+    /** Like {@link #launch}, but the server also stops if this process is killed. The caller checks the {@link MoveMark}. */
+    public static EmbeddedPostgres launchForCommand(Path dataDirectory) {
+        return launch(dataDirectory, true);
+    }
+
+    private static EmbeddedPostgres launch(Path dataDirectory, boolean forCommand) {
         // Rejects an unsupported platform before anything is written.
         var unused = Platform.current().archive();
         try {
             PostgresHome home = PostgresHome.in(dataDirectory);
+            MoveMark mark = forCommand ? null : MoveMark.read(dataDirectory);
+            if (mark != null) {
+                throw new EmbeddedPostgresException(mark.explain(dataDirectory));
+            }
             Password password = Password.load(home);
             Postmaster orphan = Postmaster.running(home);
             PostmasterFile file = orphan == null ? null : PostmasterFile.read(home.data());
             int port = file == null ? home.port() : file.port();
-            EmbeddedPostgres embedded = new EmbeddedPostgres(home, file == null ? null : orphan, port, password);
+            EmbeddedPostgres embedded =
+                    new EmbeddedPostgres(home, file == null ? null : orphan, port, password, forCommand);
             embedded.supervisor.start();
             return embedded;
         } catch (IOException e) {
@@ -173,6 +191,7 @@ public final class EmbeddedPostgres implements AutoCloseable {
                     System.Logger.Level.INFO,
                     "Taking over the embedded PostgreSQL that still runs as process {0}",
                     Long.toString(orphan.pid()));
+            guardAgainstKill();
             if (orphan.becomesReady(home, START_LIMIT)) {
                 return orphan;
             }
@@ -194,7 +213,7 @@ public final class EmbeddedPostgres implements AutoCloseable {
             try {
                 // Without a free file descriptor, a running server appears dead.
                 Postmaster alive = Postmaster.running(home);
-                Postmaster next = alive != null ? alive : ServerLauncher.start(home, port, password);
+                Postmaster next = alive != null ? alive : launchServer();
                 postmaster = next;
                 next.awaitReady(home, START_LIMIT);
                 return next;
@@ -215,6 +234,18 @@ public final class EmbeddedPostgres implements AutoCloseable {
         }
     }
 
+    private Postmaster launchServer() throws IOException, InterruptedException {
+        ServerLauncher launcher = ServerLauncher.prepare(home, port, password);
+        guardAgainstKill();
+        return launcher.launch(port);
+    }
+
+    private void guardAgainstKill() throws IOException {
+        if (endsWithProcess && guard == null) {
+            guard = KillGuard.stopping(home);
+        }
+    }
+
     /** Stops the server and waits for its end. */
     @Override
     public void close() {
@@ -225,6 +256,10 @@ public final class EmbeddedPostgres implements AutoCloseable {
             Postmaster current = postmaster;
             if (current != null) {
                 current.stop();
+            }
+            KillGuard started = guard;
+            if (started != null) {
+                started.close();
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -25,7 +25,7 @@ final class PostgresHome {
 
     /** Below a node's data directory; creates it, closed to other users, if there is none. */
     static PostgresHome in(Path dataDirectory) throws IOException {
-        Path root = dataDirectory.toAbsolutePath().resolve(NAME);
+        Path root = rootIn(dataDirectory);
         if (!Files.isDirectory(root)) {
             Files.createDirectories(root);
             FileTree.setMode(root, "rwx------");
@@ -39,6 +39,10 @@ final class PostgresHome {
         }
         FileTree.grantOwnerAccess(real);
         return new PostgresHome(real);
+    }
+
+    static Path rootIn(Path dataDirectory) {
+        return dataDirectory.toAbsolutePath().resolve(NAME);
     }
 
     /** Like {@link #in}, but changes nothing. */

@@ -62,6 +62,12 @@ final class ServerLauncher {
      * @throws DataInUseException if processes of an earlier server still use the data
      */
     static Postmaster start(PostgresHome home, int port, Password password) throws IOException, InterruptedException {
+        return prepare(home, port, password).launch(port);
+    }
+
+    /** The first part of {@link #start}, after which the data has no {@code postmaster.pid}. */
+    static ServerLauncher prepare(PostgresHome home, int port, Password password)
+            throws IOException, InterruptedException {
         ServerLauncher launcher;
         try (Socket reservation = new Socket()) {
             reserve(reservation, port);
@@ -72,7 +78,7 @@ final class ServerLauncher {
         if (Thread.interrupted()) {
             throw new InterruptedException();
         }
-        return launcher.launch(port);
+        return launcher;
     }
 
     /** The first start prepares files for seconds, and any new connection on the machine could take the port meanwhile. */
@@ -122,7 +128,7 @@ final class ServerLauncher {
      * That program is a shell, which stays as the server's parent and collects its exit status. Otherwise a server that has exited
      * would remain as a zombie, which counts as alive, where process 1 collects none, as in a container.
      */
-    private Postmaster launch(int port) throws IOException {
+    Postmaster launch(int port) throws IOException {
         List<String> shell = new ArrayList<>(List.of("-c", "\"$@\"; exit", "sh"));
         shell.addAll(postgres());
         // The configuration file has one iteration, which suits only the node's random password.

@@ -25,13 +25,22 @@ public final class ApplicationDatabase {
 
     /** @param action completes "Cannot" */
     public SourceSettings settings(CommandLine line, String action) {
-        String password = System.getenv(PASSWORD);
         try {
-            return new SourceSettings(
-                    "install", url, username, password == null ? null : ProcessText.value(PASSWORD, password), null);
+            return settings(url, username);
         } catch (IllegalArgumentException e) {
             throw new ParameterException(line, "Cannot " + action + ": " + e.getMessage() + ".");
         }
+    }
+
+    /**
+     * A login with the password from {@code PGPASSWORD}.
+     *
+     * @throws IllegalArgumentException if the URL is invalid
+     */
+    public static SourceSettings settings(String url, @Nullable String username) {
+        String password = System.getenv(PASSWORD);
+        return new SourceSettings(
+                "install", url, username, password == null ? null : ProcessText.value(PASSWORD, password), null);
     }
 
     public String shownUrl() {

@@ -10,7 +10,6 @@ import io.rowlock.systemtest.process.PostgresAccess;
 import io.rowlock.systemtest.process.PostgresServer;
 import io.rowlock.systemtest.process.RowlockProcess;
 import io.rowlock.systemtest.process.TestServers;
-import io.rowlock.testkit.project.RequiredTool;
 import io.rowlock.testkit.tier.LongTier;
 import io.rowlock.testkit.wait.Wait;
 import java.io.IOException;
@@ -31,9 +30,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @LongTier
 class GrowthTest {
 
-    private static final Path POSTGRES_TOOLS = Path.of(
-            System.getenv().getOrDefault("XDG_CACHE_HOME", System.getProperty("user.home") + "/.cache"),
-            "rowlock/postgresql-17/bin");
     private static final String PASSWORD = "the-admin-password";
 
     private final Path home = TestServers.freshHome("growth");
@@ -54,10 +50,6 @@ class GrowthTest {
 
     @Test
     void keepsItsRecordsAndOffsets() throws IOException {
-        RequiredTool.isThere(
-                Files.isExecutable(POSTGRES_TOOLS.resolve("pg_dump")),
-                "pg_dump 17",
-                "see docs/contributing/testing.md");
         List<String> steps = blocks("manage/scale.md", "Grow a single node into a cluster", "sh");
         first.start();
         shell(
@@ -72,13 +64,12 @@ class GrowthTest {
                                 + " && PATH=$PWD/slow:$PATH rowlock sql --dump stopped.dump || ls"))
                 .contains("slow")
                 .doesNotContain("stopped.dump", ".partial");
-        shell(steps.get(0));
 
         try (PostgresServer postgres = PostgresServer.start(home.resolve("postgres"))) {
             PostgresAccess database = OutboxDatabase.createEmpty(postgres.access(), "cluster");
-            variables.add("DATABASE=postgresql://" + database.user() + "@127.0.0.1:" + postgres.port() + "/cluster");
+            variables.add("DATABASE=" + database.url());
             variables.add("PGPASSWORD=" + database.password());
-            shell(steps.get(1));
+            shell(steps.get(0).replace("--username rowlock", "--username " + database.user()));
             Map<String, String> settings = secure();
             settings.putAll(database.nodeSettings());
             settings.put("rowlock.broker.default.replication.factor", "3");
@@ -89,7 +80,7 @@ class GrowthTest {
                 settings.forEach(node::set);
                 startSecured(node);
             }
-            assertThat(shell(steps.get(2))).contains("No problems");
+            assertThat(shell(steps.get(1))).contains("No problems");
 
             first.kill();
             variables.add("ROWLOCK_CLI_BOOTSTRAP_SERVER=" + nodes.get(1).bootstrap());
@@ -156,8 +147,7 @@ class GrowthTest {
     }
 
     private String shell(String script) {
-        List<String> command = new ArrayList<>(
-                List.of("env", "--chdir=" + home, "PATH=" + POSTGRES_TOOLS + ":" + System.getenv("PATH")));
+        List<String> command = new ArrayList<>(List.of("env", "--chdir=" + home));
         command.addAll(variables);
         command.addAll(
                 List.of("bash", "-ec", "program=(\"$@\"); rowlock() { \"${program[@]}\" \"$@\"; }\n" + script, "bash"));

@@ -1,72 +1,63 @@
 package io.rowlock.node.command.sql;
 
 import io.rowlock.admin.CommandException;
-import io.rowlock.cli.terminal.InterruptOnShutdown;
 import io.rowlock.node.config.files.NodeConfigReader;
-import io.rowlock.ports.Disk;
+import io.rowlock.ports.DiskFile;
 import io.rowlock.ports.RealDisk;
 import io.rowlock.postgres.EmbeddedPostgres;
-import io.rowlock.postgres.EmbeddedPostgresException;
+import io.rowlock.postgres.KillGuard;
+import io.rowlock.postgres.MoveMark;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.time.Duration;
+import java.nio.file.attribute.PosixFilePermissions;
 
-/**
- * Dumps the embedded PostgreSQL of a stopped node. A dump of a running node would lack at least the node's own shutdown. Started on such
- * a dump, the node rightly reports that PostgreSQL has lost commits.
- */
+/** Dumps the embedded PostgreSQL of a stopped node. */
 final class EmbeddedDump {
-
-    private static final Duration START_TIMEOUT = Duration.ofMinutes(5);
 
     private EmbeddedDump() {}
 
     static void write(NodeConfigReader.Result config, Path file) {
-        Path directory = config.settings().dataDir().toAbsolutePath().normalize();
         if (config.settings().databaseUrl() != null) {
             throw CommandException.usage("--dump is for the embedded PostgreSQL, but the settings name a server."
                     + " To dump that, run: eval \"$(rowlock sql --env)\" && pg_dump");
         }
-        if (!EmbeddedPostgres.existsIn(directory)) {
-            throw CommandException.usage(
-                    directory + " has no embedded PostgreSQL. Give the node's --rowlock.data-dir=DIRECTORY.");
-        }
-        try (InterruptOnShutdown signals = new InterruptOnShutdown();
-                Disk.DiskLock lock = new RealDisk().tryLock(directory.resolve(".lock"))) {
-            if (lock == null) {
-                throw CommandException.failed(
-                        "A node or another command is using " + directory + ". Stop it, so that the dump is complete.");
+        StoppedNode.run(config, "dump", (directory, postgres) -> {
+            MoveMark mark = MoveMark.read(directory);
+            if (mark != null) {
+                throw CommandException.failed(mark.explain(directory));
             }
-            // Only its owner can read a temporary file, which matters because the dump has the users' credentials.
-            Path partial = Files.createTempFile(file.toAbsolutePath().resolveSibling("."), "rowlock", ".partial");
-            try (EmbeddedPostgres postgres = EmbeddedPostgres.launch(directory)) {
-                postgres.awaitReady(START_TIMEOUT);
-                runPgDump(postgres, partial);
-                Files.move(partial, file, StandardCopyOption.ATOMIC_MOVE);
-            } finally {
-                Files.deleteIfExists(partial);
+            // The dump has the users' credentials. The name is fixed, so that the next dump replaces what a power loss
+            // has left.
+            Path partial = Path.of(file + ".rowlock.partial");
+            try (KillGuard guard = KillGuard.deleting(partial)) {
+                try {
+                    Files.deleteIfExists(partial);
+                    Files.createFile(
+                            partial,
+                            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+                    runPgDump(postgres, partial);
+                    try (DiskFile written = new RealDisk().openOrCreate(partial)) {
+                        written.sync();
+                    }
+                    Files.move(partial, file, StandardCopyOption.ATOMIC_MOVE);
+                } finally {
+                    Files.deleteIfExists(partial);
+                }
             }
-        } catch (EmbeddedPostgresException e) {
-            throw new CommandException(CommandException.Reason.UNAVAILABLE, String.valueOf(e.getMessage()), e);
-        } catch (IOException e) {
-            throw new CommandException(
-                    CommandException.Reason.FAILED, "Cannot dump " + directory + " to " + file + ": " + e, e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new CommandException(CommandException.Reason.FAILED, "The dump was interrupted.", e);
-        }
+        });
     }
 
+    /** With {@code --file}, a pg_dump that outlives this process could create the file again. */
     private static void runPgDump(EmbeddedPostgres postgres, Path file) throws InterruptedException {
         ProcessBuilder command = new ProcessBuilder(
                         "pg_dump",
                         "--format=custom",
-                        "--file=" + file,
                         "--username=" + postgres.username(),
                         "--dbname=" + postgres.jdbcUrl().substring("jdbc:".length()))
-                .inheritIO();
+                .inheritIO()
+                .redirectOutput(file.toFile());
         // The user's variables describe the server that will receive the dump.
         command.environment().keySet().removeIf(name -> name.startsWith("PG"));
         command.environment().put("PGPASSWORD", postgres.password());

@@ -8,6 +8,7 @@ import io.rowlock.cli.terminal.LineReader;
 import io.rowlock.cli.terminal.Terminal;
 import io.rowlock.node.command.SettingArguments;
 import io.rowlock.node.config.files.NodeConfigReader;
+import io.rowlock.store.database.DatabaseUrl;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -19,7 +20,9 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -78,6 +81,20 @@ public final class SqlCommand implements Callable<Integer> {
     @Nullable
     Path dump;
 
+    @Option(
+            names = "--move-to",
+            paramLabel = "JDBC_URL",
+            description = "Move the embedded PostgreSQL of a stopped node into this empty database.")
+    @Nullable
+    String moveTo;
+
+    @Option(
+            names = "--username",
+            paramLabel = "NAME",
+            description = "The nodes' role in the database of --move-to. The password comes from PGPASSWORD.")
+    @Nullable
+    String username;
+
     /** Settings, and the SQL, which may start with a comment and so look like an option. */
     @Unmatched
     List<String> arguments = new ArrayList<>();
@@ -92,11 +109,25 @@ public final class SqlCommand implements Callable<Integer> {
             List<String> scripts = new ArrayList<>(command == null ? List.of() : List.of(command));
             List<String> settings = new ArrayList<>();
             arguments.forEach(argument -> (isSetting(argument) ? settings : scripts).add(argument));
-            if (scripts.size() + (file == null ? 0 : 1) + (printVariables ? 1 : 0) + (dump == null ? 0 : 1) > 1) {
+            if (scripts.size()
+                            + (printVariables ? 1 : 0)
+                            + Stream.of(file, dump, moveTo)
+                                    .filter(Objects::nonNull)
+                                    .count()
+                    > 1) {
                 throw CommandException.usage(
-                        "Give only one of SQL, --file, --env and --dump, and put the SQL in quotes.");
+                        "Give only one of SQL, --file, --env, --dump and --move-to, and put the SQL in quotes.");
+            }
+            if (username != null && moveTo == null) {
+                throw CommandException.usage("--username is only for --move-to. Other commands use the node's login.");
             }
             NodeConfigReader.Result config = NodeConfigReader.read(SettingArguments.apply(settings));
+            if (moveTo != null) {
+                EmbeddedMove.run(config, moveTo, username);
+                terminal.note("The database has moved. Set quarkus.datasource.jdbc.url="
+                        + DatabaseUrl.withoutSecrets(moveTo) + " and the login, and start the node.");
+                return 0;
+            }
             if (dump != null) {
                 EmbeddedDump.write(config, dump);
                 terminal.note(
