@@ -799,8 +799,8 @@ paths:
     post:
       operationId: retryParkedRow
       tags: [Outboxes]
-      summary: Move a parked row to the end of the outbox
-      description: Needs Alter on the cluster, and Write on the row's topic. If the cause remains, the relay parks the row again with a new id.
+      summary: Return a parked row to the outbox
+      description: Needs Alter on the cluster, and Write on the row's topic. If the cause remains, the relay parks the row again.
       responses:
         '204': {description: The row waits for the relay.}
         default: {$ref: '#/components/responses/Problem'}

@@ -102,7 +102,7 @@ function retryRow(outbox, { id, topic, reason }) {
   confirmAction({
     title: `Retry row ${id}?`,
     consequence: html`
-      <p>The row moves to the end of the outbox, so it reaches ${topic} after newer rows.</p>
+      <p>The row returns to the outbox, and reaches ${topic} before the rows that wait for it.</p>
       ${reason === 'OUTCOME_UNKNOWN' ? notice('warning', 'The record may already be in the topic. A retry then writes it twice.') : nothing}`,
     label: 'Retry',
     async run() {

@@ -8,6 +8,7 @@ import io.rowlock.broker.outbox.source.LogPosition;
 import io.rowlock.broker.outbox.source.OutboxChanges;
 import io.rowlock.broker.outbox.source.OutboxRow;
 import io.rowlock.broker.outbox.source.OutboxSource;
+import io.rowlock.broker.outbox.source.ParkedStore;
 import io.rowlock.broker.outbox.source.SinkStore;
 import io.rowlock.broker.outbox.source.StoredBatch;
 import io.rowlock.broker.outbox.source.TopicConsumers;
@@ -60,7 +61,7 @@ public final class JdbcOutboxSource implements OutboxSource {
             "SELECT has_rows, next_due_ms, ? OR EXISTS (SELECT FROM rowlock.sink WHERE active), pg_catalog.left(next_cursor, 1000000) FROM rowlock.outbox_poll_from("
                     + CURSOR + ", ?, ?)";
     private static final String CHANGES = "?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?";
-    private static final String WRITE = "SELECT '(0,1)' WHERE rowlock.outbox_write(" + CHANGES + ")";
+    private static final String WRITE = "SELECT '(0,1)'::text WHERE rowlock.outbox_write(" + CHANGES + ")";
     private static final String APPLY = "SELECT place FROM rowlock.outbox_apply(" + CHANGES
             + ", ?, ?, ?::text::tid) AS place WHERE place IS NOT NULL";
     private static final String BATCH_ROWS = OutboxRows.selectAll("""
@@ -95,6 +96,7 @@ public final class JdbcOutboxSource implements OutboxSource {
     private final Connections connections;
     private final boolean isAttached;
     private final JdbcSinkStore sinks;
+    private final JdbcParkedStore parked;
     private final @Nullable Principal principal;
 
     /** False until the owner of the database has run a script with scheduled records. */
@@ -112,6 +114,7 @@ public final class JdbcOutboxSource implements OutboxSource {
         this.connections = connections.get();
         this.principal = attached == null ? null : attached.principal();
         this.sinks = new JdbcSinkStore(connections.get(), principal, attached == null ? null : attached.tableOwner());
+        this.parked = new JdbcParkedStore(this.connections, this::toRow);
     }
 
     /** The outbox of the cluster's database. Each call borrows a connection, which must be in auto-commit mode. */
@@ -127,6 +130,7 @@ public final class JdbcOutboxSource implements OutboxSource {
     @Override
     public CompletionStage<Boolean> claim(String clusterId, int nodeId, long token, Duration lease) {
         live = new LiveRows();
+        parked.onClaim();
         canPoll = false;
         hasCursor = false;
         return connections.call(connection -> {
@@ -226,8 +230,8 @@ public final class JdbcOutboxSource implements OutboxSource {
                 token,
                 lease.toMillis(),
                 changes.parked().stream().mapToLong(OutboxChanges.Parked::rowId).toArray(),
-                texts(changes.parked(), parked -> OutboxRows.laneOf(parked.lane())),
-                texts(changes.parked(), parked -> parked.reason().name()),
+                texts(changes.parked(), row -> OutboxRows.laneOf(row.lane())),
+                texts(changes.parked(), row -> row.reason().name()),
                 texts(changes.parked(), OutboxChanges.Parked::message),
                 texts(changes.finished(), OutboxRows::laneOf),
                 texts(changes.cancelled(), OutboxRows::laneOf),
@@ -251,9 +255,10 @@ public final class JdbcOutboxSource implements OutboxSource {
         if (hasCursor) {
             parameters.addAll(live.hintsFor(changes));
         }
+        String sql = JdbcParkedStore.extend(hasCursor ? APPLY : WRITE, parameters, changes, hasCursor);
         return connections.call(connection -> {
-            List<String> applied =
-                    query(connection, hasCursor ? APPLY : WRITE, row -> row.getString(1), parameters.toArray());
+            parked.mark(connection, changes.parked());
+            List<String> applied = query(connection, sql, row -> row.getString(1), parameters.toArray());
             if (applied.isEmpty()) {
                 return false;
             }
@@ -331,6 +336,11 @@ public final class JdbcOutboxSource implements OutboxSource {
     public CompletionStage<List<ConsumerProgress>> progress(String name, List<TopicInfo> topics) {
         return connections.call(
                 connection -> new ProgressQuery(connections, connection, name).read(topics, isAttached));
+    }
+
+    @Override
+    public ParkedStore parked() {
+        return parked;
     }
 
     @Override

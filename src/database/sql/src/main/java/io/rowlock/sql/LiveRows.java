@@ -49,6 +49,12 @@ final class LiveRows {
         ended(changes).forEach(batches::remove);
         changes.released().forEach(firstIds::remove);
         changes.held().forEach(held -> firstIds.merge(held.lane(), held.rowId(), Math::min));
+        for (OutboxChanges.Moved moved : changes.moved()) {
+            PartitionId lane = moved.to();
+            if (lane != null) {
+                firstIds.merge(lane, moved.newId(), Math::min);
+            }
+        }
         changes.batches().forEach(this::add);
     }
 

@@ -162,13 +162,12 @@ class AdministrationTest extends OnOneNode {
                 user.browser().find("tbody tr:last-child button.danger").getDomAttribute("aria-label")));
         user.confirm("Discard", "Discarded row");
         user.awaitRows(1);
+        user.press(Objects.requireNonNull(user.browser().find("tbody button").getDomAttribute("aria-label")));
+        user.confirm("Retry", "to the outbox.");
         Wait.result(kafka.admin()
                 .createPartitions(Map.of("receipts", NewPartitions.increaseTo(10)))
                 .all()
                 .toCompletionStage());
-        user.press(Objects.requireNonNull(user.browser().find("tbody button").getDomAttribute("aria-label")));
-        user.confirm("Retry", "to the outbox.");
-        user.sees(".state", "No parked rows");
         Wait.await("the relay has written the row").untilAsserted(() -> {
             user.open(node, "/topics/receipts/records");
             user.sees(".status", "first");

@@ -5,9 +5,9 @@ COMMENT ON COLUMN rowlock.v_outbox_backlog.topic IS 'The topic.';
 COMMENT ON COLUMN rowlock.v_outbox_backlog.records IS 'The number of rows.';
 COMMENT ON COLUMN rowlock.v_outbox_backlog.bytes IS 'The size of their keys, values and headers.';
 COMMENT ON COLUMN rowlock.v_outbox_backlog.age IS 'The time since the oldest call of `produce`.';
-COMMENT ON COLUMN rowlock.v_outbox_backlog.blocked_partitions IS 'The partitions for which the relay holds rows back.';
+COMMENT ON COLUMN rowlock.v_outbox_backlog.blocked_partitions IS 'The partitions for which the relay holds rows back. -1 means that rows wait for a row of `v_outbox_parked`.';
 
-COMMENT ON VIEW rowlock.v_outbox_parked IS 'One row for each record that the relay cannot write, and has set aside.';
+COMMENT ON VIEW rowlock.v_outbox_parked IS 'One row for each record that the relay cannot write, and has set aside. Later rows of its key or topic wait for it.';
 COMMENT ON COLUMN rowlock.v_outbox_parked.id IS 'The result of `produce`.';
 COMMENT ON COLUMN rowlock.v_outbox_parked.topic IS 'The topic that was passed to `produce`.';
 COMMENT ON COLUMN rowlock.v_outbox_parked.partition IS 'The partition that was passed to `produce`.';

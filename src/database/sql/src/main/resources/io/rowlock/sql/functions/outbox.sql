@@ -119,15 +119,19 @@ RETURNS bigint LANGUAGE sql AS $$
     SELECT rowlock.produce($1, $2, pg_catalog.convert_to($3, 'UTF8'), $4, $5)
 $$;
 
+-- The row keeps its id, unless a sequence that was behind has given it to another row. The relay has replaced its size by a mark.
 CREATE OR REPLACE FUNCTION rowlock.retry_parked(id bigint) RETURNS boolean
 LANGUAGE sql SET search_path = pg_catalog, pg_temp AS $$
     WITH parked AS (DELETE FROM rowlock.outbox_parked AS p WHERE p.id = $1 RETURNING p.*),
     queued AS (
-        INSERT INTO rowlock.outbox (size, partition, role_name, topic, key, value, header_keys, header_values)
-        SELECT size, partition, role_name, topic, key, value, header_keys, header_values FROM parked)
+        INSERT INTO rowlock.outbox (id, size, partition, role_name, topic, key, value, header_keys, header_values)
+        SELECT CASE WHEN EXISTS (SELECT FROM rowlock.outbox AS o WHERE o.lane = '' AND o.id = $1) THEN nextval('rowlock.outbox_id') ELSE $1 END,
+            greatest(size, coalesce(octet_length(key), 0) + coalesce(octet_length(value), 0)),
+            partition, role_name, topic, key, value, header_keys, header_values
+        FROM parked)
     SELECT EXISTS (SELECT FROM parked)
 $$;
-COMMENT ON FUNCTION rowlock.retry_parked IS 'Moves a parked row to the end of the outbox';
+COMMENT ON FUNCTION rowlock.retry_parked IS 'Returns a parked row to its place in the outbox';
 
 CREATE OR REPLACE FUNCTION rowlock.discard_parked(id bigint) RETURNS boolean
 LANGUAGE sql SET search_path = pg_catalog, pg_temp AS $$

@@ -353,14 +353,16 @@ public final class ClusterAlerts {
                 OUTBOX_DELAY_SECONDS,
                 (name, age) -> add(
                         AlertKind.OUTBOX_DELAYED, id, "A row of the outbox " + name + " has waited " + age + " s."));
-        atLeast(
-                reading,
-                BrokerMetrics.OUTBOX_PARKED,
-                1,
-                (name, rows) -> add(
-                        AlertKind.OUTBOX_PARKED,
-                        id,
-                        have(rows, "row") + " been parked in the outbox \"" + name + "\"."));
+        if (!reports(reading, AlertKind.OUTBOX_PARKED)) {
+            atLeast(
+                    reading,
+                    BrokerMetrics.OUTBOX_PARKED,
+                    1,
+                    (name, rows) -> add(
+                            AlertKind.OUTBOX_PARKED,
+                            id,
+                            have(rows, "row") + " been parked in the outbox \"" + name + "\"."));
+        }
         atLeast(
                 reading,
                 BrokerMetrics.LINK_LAG_SECONDS,

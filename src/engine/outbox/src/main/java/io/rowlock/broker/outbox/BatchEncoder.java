@@ -3,8 +3,11 @@ package io.rowlock.broker.outbox;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.rowlock.broker.outbox.source.OutboxRow;
+import io.rowlock.broker.outbox.source.ParkReason;
 import io.rowlock.broker.partition.InternalBatch;
 import io.rowlock.broker.partition.PartitionSettings;
+import io.rowlock.protocol.ErrorCode;
+import io.rowlock.protocol.record.BatchValidation;
 import io.rowlock.protocol.record.CompressionType;
 import io.rowlock.protocol.record.RecordBatch;
 import io.rowlock.protocol.record.RecordBatchBuilder;
@@ -38,6 +41,16 @@ record BatchEncoder(PartitionSettings settings, long producerId, short producerE
             builder.add(row.timestamp(), wrap(row.key()), wrap(row.value()), headers);
         }
         return InternalBatch.validate(builder.build(), settings, nowMillis);
+    }
+
+    /** Returns why the topic rejects this row's record, or null. */
+    OutboxRow.@Nullable Defect check(OutboxRow row) {
+        BatchValidation.Invalid invalid = encode(List.of(row)).invalid();
+        return invalid == null
+                ? null
+                : new OutboxRow.Defect(
+                        invalid.error() == ErrorCode.MESSAGE_TOO_LARGE ? ParkReason.TOO_LARGE : ParkReason.INVALID,
+                        "Topic " + row.topic() + " rejects the record: " + invalid.message());
     }
 
     /** The number of leading rows that fit into one batch, and at least 1. */

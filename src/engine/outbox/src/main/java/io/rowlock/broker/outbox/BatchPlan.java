@@ -4,16 +4,14 @@ import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.image.PartitionInfo;
 import io.rowlock.broker.cluster.image.TopicInfo;
-import io.rowlock.broker.cluster.image.TopicNames;
 import io.rowlock.broker.outbox.source.LogPosition;
 import io.rowlock.broker.outbox.source.OutboxChanges;
 import io.rowlock.broker.outbox.source.OutboxRow;
 import io.rowlock.broker.outbox.source.ParkReason;
+import io.rowlock.broker.outbox.source.ParkedRow;
 import io.rowlock.broker.outbox.source.StoredBatch;
 import io.rowlock.broker.partition.InternalBatch;
 import io.rowlock.broker.security.Principal;
-import io.rowlock.protocol.ErrorCode;
-import io.rowlock.protocol.record.BatchValidation;
 import io.rowlock.protocol.record.Murmur2;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -24,6 +22,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
@@ -31,7 +30,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides the fate of the rows of one read, under one metadata image. A row joins its partition's batch, is held in the partition's
- * lane, is parked, or stays where it is. Once a row is not sent, no later row that may share its partition is sent. Not thread-safe.
+ * lane, is parked, waits for a parked row, or stays where it is. Once a row is held or stays, no later row that may share its partition is
+ * sent. Not thread-safe.
  */
 final class BatchPlan {
     /** @param bytes the encoded batch */
@@ -40,6 +40,7 @@ final class BatchPlan {
 
     private final RelayEnvironment environment;
     private final RelayPartitions relayPartitions;
+    private final RowOrder order;
     private final ParkingCheck.Checked checked;
     private final MetadataImage image;
     private final TopicRights rights;
@@ -59,10 +60,12 @@ final class BatchPlan {
     BatchPlan(
             RelayEnvironment environment,
             RelayPartitions relayPartitions,
+            RowOrder order,
             ParkingCheck.Checked checked,
             MetadataImage image) {
         this.environment = environment;
         this.relayPartitions = relayPartitions;
+        this.order = order;
         this.checked = checked;
         this.image = image;
         this.rights = new TopicRights(environment.authorizer());
@@ -72,16 +75,21 @@ final class BatchPlan {
      * Assigns the rows to partitions.
      *
      * @param readToEnd the lanes that have no other rows
+     * @param isMainCut whether the main queue may have further rows
      * @return the lanes of these partitions
      */
-    Set<RelayPartition> route(List<OutboxRow> rows, Collection<PartitionId> readToEnd) {
+    Set<RelayPartition> route(List<OutboxRow> rows, Collection<PartitionId> readToEnd, boolean isMainCut) {
         drained.addAll(readToEnd);
-        for (OutboxRow row : rows) {
+        for (OutboxRow row : withoutOvertakers(rows, isMainCut)) {
+            if (waitsForParked(row)) {
+                continue;
+            }
             PartitionId held = row.lane();
             TopicInfo topic = held == null ? image.topic(row.topic()) : image.topic(held.topicId());
             String name = topic == null ? row.topic() : topic.name();
             PartitionId target = target(row, name, topic);
-            if (undecided.contains(row.id())) {
+            // A defective row is read without its key, so the next round must find out which rows wait for it.
+            if (undecided.contains(row.id()) || (row.defect() != null && order.isEnabled())) {
                 stalledTopics.add(name);
             }
             if (stalledTopics.contains(name)) {
@@ -95,37 +103,77 @@ final class BatchPlan {
         return routed.keySet();
     }
 
+    /**
+     * A row is parked, and a later row of its key is still unread in the partition's lane. After a retry, the first row is in the main
+     * queue, which is sent after the lane. So a lane's read ends before a row whose key may have an earlier one in the main queue.
+     */
+    private List<OutboxRow> withoutOvertakers(List<OutboxRow> rows, boolean isMainCut) {
+        long lastHeld = rows.stream()
+                .filter(row -> row.lane() != null)
+                .mapToLong(OutboxRow::id)
+                .max()
+                .orElse(Long.MIN_VALUE);
+        List<OutboxRow> earlier = rows.stream()
+                .filter(row -> row.lane() == null && row.id() < lastHeld)
+                .toList();
+        if (earlier.isEmpty()) {
+            return rows;
+        }
+        long lastSeen = isMainCut ? rows.get(rows.size() - 1).id() : Long.MAX_VALUE;
+        Map<PartitionId, Long> firstOfKey = new HashMap<>();
+        earlier.forEach(row ->
+                Optional.ofNullable(RowOrder.keyLane(row)).ifPresent(key -> firstOfKey.putIfAbsent(key, row.id())));
+        Set<PartitionId> cut = new HashSet<>();
+        List<OutboxRow> kept = new ArrayList<>();
+        for (OutboxRow row : rows) {
+            if (row.lane() != null && row.id() > firstOfKey.getOrDefault(RowOrder.keyLane(row), lastSeen)) {
+                cut.add(row.lane());
+            }
+            if (!cut.contains(row.lane())) {
+                kept.add(row);
+            }
+        }
+        drained.removeAll(cut);
+        return kept;
+    }
+
+    /** Moves the row to a waiting lane and returns true, if it must not overtake a parked row. */
+    private boolean waitsForParked(OutboxRow row) {
+        PartitionId lane = order.hold(row);
+        if (lane != null && row.lane() == null) {
+            changes.held().add(new OutboxChanges.Held(row.id(), lane));
+        } else if (lane != null) {
+            changes.moved().add(new OutboxChanges.Moved(row.id(), row.lane(), lane, row.id()));
+        }
+        return lane != null;
+    }
+
     /** Returns null if the row is rejected, or waits for its topic's restore. */
     private @Nullable PartitionId target(OutboxRow row, String name, @Nullable TopicInfo topic) {
         Principal principal = row.principal();
-        Integer explicit = row.partition();
-        OutboxRow.Defect defect = row.defect();
-        if (defect != null) {
+        OutboxRow.Defect defect = RowRules.check(
+                row,
+                name,
+                topic,
+                () -> checked.rowIds().contains(row.id())
+                        ? rights.authorizeWrite(principal, name)
+                        : rights.mayWrite(principal, name));
+        if (defect == null) {
+            Integer explicit = row.partition();
+            TopicInfo found = Objects.requireNonNull(topic);
+            return row.lane() != null
+                    ? row.lane()
+                    : new PartitionId(found.id(), explicit == null ? partitionFor(row.key(), found) : explicit);
+        }
+        if (defect.reason() != ParkReason.UNKNOWN_TOPIC) {
             reject(row, defect.reason(), defect.message());
-        } else if (checked.rowIds().contains(row.id())
-                ? !rights.authorizeWrite(principal, name)
-                : !rights.mayWrite(principal, name)) {
-            reject(row, ParkReason.DENIED, principal + " has no WRITE permission on topic " + name);
-        } else if (TopicNames.isInternal(name)) {
-            reject(row, ParkReason.INVALID, "Cannot append to internal topic " + name);
-        } else if (topic == null) {
-            PartitionId lane = relayPartitions.laneUntilRestore(name, image);
-            if (lane == null) {
-                reject(
-                        row,
-                        ParkReason.UNKNOWN_TOPIC,
-                        "Topic " + name + " does not exist, and " + requestCreation(principal, name));
-            } else {
-                changes.held().add(new OutboxChanges.Held(row.id(), lane));
-            }
-        } else if (row.lane() != null) {
-            return row.lane();
-        } else if (explicit == null) {
-            return new PartitionId(topic.id(), partitionFor(row.key(), topic));
-        } else if (topic.partition(explicit) != null) {
-            return new PartitionId(topic.id(), explicit);
+            return null;
+        }
+        PartitionId lane = relayPartitions.laneUntilRestore(name, image);
+        if (lane == null) {
+            reject(row, defect.reason(), defect.message() + ", and " + requestCreation(principal, name));
         } else {
-            reject(row, ParkReason.UNKNOWN_PARTITION, "Topic " + name + " has no partition " + explicit);
+            changes.held().add(new OutboxChanges.Held(row.id(), lane));
         }
         return null;
     }
@@ -169,6 +217,7 @@ final class BatchPlan {
             return false;
         }
         changes.parked().add(new OutboxChanges.Parked(row.id(), row.lane(), reason, message));
+        order.onParked(ParkedRow.of(row, reason, message));
         return true;
     }
 
@@ -235,14 +284,13 @@ final class BatchPlan {
         List<OutboxRow> valid = new ArrayList<>();
         List<OutboxRow> waiting = new ArrayList<>();
         for (OutboxRow row : rows) {
-            BatchValidation.Invalid invalid = encoder.encode(List.of(row)).invalid();
-            if (invalid == null) {
-                (waiting.isEmpty() ? valid : waiting).add(row);
+            if (waitsForParked(row)) {
                 continue;
             }
-            ParkReason reason =
-                    invalid.error() == ErrorCode.MESSAGE_TOO_LARGE ? ParkReason.TOO_LARGE : ParkReason.INVALID;
-            if (!reject(row, reason, "Topic " + row.topic() + " rejects the record: " + invalid.message())) {
+            OutboxRow.Defect defect = encoder.check(row);
+            if (defect == null) {
+                (waiting.isEmpty() ? valid : waiting).add(row);
+            } else if (!reject(row, defect.reason(), defect.message())) {
                 waiting.add(row);
             }
         }

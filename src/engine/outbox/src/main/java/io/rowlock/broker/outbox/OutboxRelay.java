@@ -277,6 +277,10 @@ public final class OutboxRelay {
                             .anyMatch(topic -> LinkedTopic.isLinked(topic.configs()));
             alerts.report(onStandby ? AlertKind.RISKY_SETTING : AlertKind.OUTBOX_FAILING, outage);
             sinks.report(alerts);
+            RelaySession current = session;
+            if (current != null) {
+                ParkedAlerts.report(name, current.parkedRows(), alerts);
+            }
             String exposed = backlog.exposedFunctions();
             if (!exposed.isEmpty()) {
                 alerts.report(

@@ -87,11 +87,15 @@ final class ParkingCheck {
         return !failing;
     }
 
-    /** Forgets the rows that {@code changes} parks or sends. */
+    /** Forgets the rows that {@code changes} parks, sends or moves to a waiting lane. */
     void forget(OutboxChanges changes) {
         if (!checked.rowIds().isEmpty() && !changes.isEmpty()) {
             Set<Long> rest = new HashSet<>(checked.rowIds());
             changes.parked().forEach(parked -> rest.remove(parked.rowId()));
+            changes.moved().forEach(moved -> rest.remove(moved.rowId()));
+            changes.held().stream()
+                    .filter(held -> RowOrder.isWaitingLane(held.lane()))
+                    .forEach(held -> rest.remove(held.rowId()));
             changes.batches().forEach(batch -> batch.rows().forEach(row -> rest.remove(row.id())));
             checked = new Checked(rest, checked.creationErrors());
         }

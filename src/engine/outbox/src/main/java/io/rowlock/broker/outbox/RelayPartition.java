@@ -5,6 +5,7 @@ import io.rowlock.broker.outbox.source.LogPosition;
 import io.rowlock.broker.outbox.source.OutboxChanges;
 import io.rowlock.broker.outbox.source.OutboxRow;
 import io.rowlock.broker.outbox.source.ParkReason;
+import io.rowlock.broker.outbox.source.ParkedRow;
 import io.rowlock.broker.outbox.source.StoredBatch;
 import io.rowlock.ports.Backoff;
 import io.rowlock.protocol.ErrorCode;
@@ -200,7 +201,7 @@ final class RelayPartition {
             return 0;
         }
         if (!exists && (state == State.NEW || state == State.SENT)) {
-            giveUp("its topic was deleted");
+            giveUp(ParkedRow.TOPIC_DELETED);
         }
         if (state == State.OUTCOME_UNKNOWN) {
             String message = "The record may have been written, but " + problem;

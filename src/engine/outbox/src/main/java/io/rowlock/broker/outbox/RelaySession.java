@@ -8,6 +8,7 @@ import io.rowlock.broker.cluster.security.RestoreLock;
 import io.rowlock.broker.outbox.source.OutboxChanges;
 import io.rowlock.broker.outbox.source.OutboxRow;
 import io.rowlock.broker.outbox.source.OutboxSource;
+import io.rowlock.broker.outbox.source.ParkedRow;
 import io.rowlock.broker.outbox.source.StoredBatch;
 import io.rowlock.broker.partition.InternalBatch;
 import io.rowlock.broker.security.Principal;
@@ -29,7 +30,7 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Collectors;
 
 /**
- * Relays a source under one claim, in rounds: settle the last batches, read rows, store new batches, and send them. After any
+ * Relays a source under one claim, in rounds: settle the last batches, retry parked rows, read rows, store new batches, and send them. After any
  * failure the session is dropped, and a new one starts from what the source has stored. Confined to the relay's thread.
  */
 final class RelaySession {
@@ -71,6 +72,8 @@ final class RelaySession {
     private final LeaderClient leaders;
     private final ParkingCheck rejections;
     private final PositionRewind positions;
+    private final RowOrder order = new RowOrder();
+    private final ParkedRetries retries;
 
     /** Each round takes the next epoch, and a new producer id once the epochs are used up. */
     private long producerId = RecordBatch.NO_PRODUCER_ID;
@@ -102,6 +105,7 @@ final class RelaySession {
         this.leaders = new LeaderClient(environment, pace.appends, thread);
         this.positions = new PositionRewind(name, source, environment, thread);
         this.rejections = new ParkingCheck(environment, thread);
+        this.retries = new ParkedRetries(source.parked(), order, environment, thread);
     }
 
     /** Loads the unfinished work. After the refresh, a topic that the image lacks has been deleted. */
@@ -122,7 +126,13 @@ final class RelaySession {
         List<StoredBatch> batches =
                 LinkedTopics.adopt(work.batches(), environment.image().get(), moves);
         return write(moves).thenRun(() -> {
-            work.lanes().forEach(id -> relayPartitions.get(id).setHasHeldRows(true));
+            for (PartitionId lane : work.lanes()) {
+                if (RowOrder.isWaitingLane(lane)) {
+                    order.setFirstId(lane, Long.MIN_VALUE);
+                } else {
+                    relayPartitions.get(lane).setHasHeldRows(true);
+                }
+            }
             batches.forEach(this::resume);
         });
     }
@@ -135,7 +145,7 @@ final class RelaySession {
         RelayPartition relayPartition = relayPartitions.get(batch.partition());
         relayPartition.resume(batch, new byte[0], now);
         if (topic == null || batch.rows().isEmpty()) {
-            relayPartition.giveUp("its topic was deleted");
+            relayPartition.giveUp(ParkedRow.TOPIC_DELETED);
             return;
         }
         for (OutboxRow row : batch.rows()) {
@@ -178,33 +188,55 @@ final class RelaySession {
         }
         ParkingCheck.Checked checked = rejections.checked();
         MetadataImage image = environment.image().get();
+        retries.onRoundBegan(image);
         OutboxChanges settled = new OutboxChanges();
         int confirmed = relayPartitions.settle(settled, image);
-        return positions.applyNew(image).thenCompose(rewound -> write(settled)).thenCompose(written -> {
-            relayedRows.add(confirmed);
-            boolean hasRoom = relayPartitions.pendingBytes() <= OutboxSource.PENDING_MEMORY_MAX;
-            // A lane keeps its position until its rows have arrived.
-            // Otherwise each slow read would be discarded.
-            List<PartitionId> readLanes = relayPartitions.takeReadable(hasRoom ? READ_LANES_MAX : 0);
-            leaders.sendInBackground(relayPartitions.toRetry(readLanes));
-            if (!hasRoom) {
-                return CompletableFuture.completedFuture(Activity.SOME);
-            }
-            BatchPlan plan = new BatchPlan(environment, relayPartitions, checked, image);
-            long now = environment.clock().monotonicNanos();
-            // A poll is the most expensive call here, and only scheduled records depend on it.
-            if (expectsRows && now - polledNanos < PollTimer.INTERVAL_MIN.toNanos()) {
-                return readAndRelay(plan, readLanes, true, !settled.isEmpty());
-            }
-            polledNanos = now;
-            return source.poll(pace.scale(DUE_ROWS_MAX), pace.scale(DUE_BYTES_MAX))
-                    .thenComposeAsync(
-                            poll -> {
-                                polled = poll;
-                                return readAndRelay(plan, readLanes, poll.hasRows(), !settled.isEmpty());
-                            },
-                            thread);
-        });
+        return positions
+                .applyNew(image)
+                .thenCompose(rewound -> write(settled))
+                .thenCompose(written -> {
+                    relayedRows.add(confirmed);
+                    return hasRoom()
+                            ? retries.next(image, pace.scale(READ_ROWS_MAX / 2), pace.scale(READ_BYTES_MAX / 2))
+                            : CompletableFuture.completedFuture(new OutboxChanges());
+                })
+                .thenCompose(returned -> write(returned).thenCompose(written -> {
+                    BatchPlan plan = new BatchPlan(environment, relayPartitions, order, checked, image);
+                    // The plan must see the returned rows, and several lanes could fill a read before the main queue.
+                    return pollAndRelay(plan, returned.isEmpty() ? READ_LANES_MAX : 1, expectsRows, !settled.isEmpty())
+                            .thenApply(activity -> returned.isEmpty() && !(retries.isPassing() && hasRoom())
+                                    ? activity
+                                    : Activity.BACKLOG);
+                }));
+    }
+
+    private boolean hasRoom() {
+        return relayPartitions.pendingBytes() <= OutboxSource.PENDING_MEMORY_MAX;
+    }
+
+    private CompletionStage<Activity> pollAndRelay(
+            BatchPlan plan, int lanesMax, boolean expectsRows, boolean settledAny) {
+        boolean hasRoom = hasRoom();
+        // A lane keeps its position until its rows have arrived.
+        // Otherwise each slow read would be discarded.
+        List<PartitionId> readLanes = relayPartitions.takeReadable(hasRoom ? lanesMax : 0);
+        leaders.sendInBackground(relayPartitions.toRetry(readLanes));
+        if (!hasRoom) {
+            return CompletableFuture.completedFuture(Activity.SOME);
+        }
+        long now = environment.clock().monotonicNanos();
+        // A poll is the most expensive call here, and only scheduled records depend on it.
+        if (expectsRows && now - polledNanos < PollTimer.INTERVAL_MIN.toNanos()) {
+            return readAndRelay(plan, readLanes, true, settledAny);
+        }
+        polledNanos = now;
+        return source.poll(pace.scale(DUE_ROWS_MAX), pace.scale(DUE_BYTES_MAX))
+                .thenComposeAsync(
+                        poll -> {
+                            polled = poll;
+                            return readAndRelay(plan, readLanes, poll.hasRows(), settledAny);
+                        },
+                        thread);
     }
 
     private CompletionStage<Activity> readAndRelay(
@@ -222,6 +254,11 @@ final class RelaySession {
                     });
                 },
                 thread);
+    }
+
+    /** See {@link ParkedRetries#listed}. */
+    List<ParkedRow> parkedRows() {
+        return retries.listed();
     }
 
     /** The result of the latest poll. */
@@ -244,7 +281,8 @@ final class RelaySession {
         // A long lane must lose rows faster than the main queue refills it, or every row of a backlog would pass
         // through it.
         int deferred = readToEnd.size() < readLanes.size() && isFull(main) ? main.size() / 2 : 0;
-        Set<RelayPartition> targets = plan.route(rows.subList(0, rows.size() - deferred), readToEnd);
+        Set<RelayPartition> targets =
+                plan.route(rows.subList(0, rows.size() - deferred), readToEnd, truncated || isFull(main));
         boolean more = truncated
                 || Duration.ZERO.equals(polled.untilDue())
                 || parts.values().stream().anyMatch(this::isFull)
@@ -261,6 +299,7 @@ final class RelaySession {
         return sent.thenApplyAsync(
                 done -> {
                     rejections.forget(plan.changes);
+                    retries.onUndecided(plan.undecided);
                     boolean checking = rejections.check(plan.undecided, plan.topicsToCreate);
                     if (plan.changes.isEmpty()) {
                         return settledAny || checking ? Activity.SOME : Activity.NONE;
@@ -323,6 +362,7 @@ final class RelaySession {
 
     private CompletionStage<Void> write(OutboxChanges changes) {
         return lease.write(changes).thenRun(() -> {
+            retries.onWritten(changes);
             if (!changes.parked().isEmpty()) {
                 LOG.log(
                         System.Logger.Level.WARNING,

@@ -10,11 +10,14 @@ import io.rowlock.broker.outbox.source.OutboxChanges;
 import io.rowlock.broker.outbox.source.OutboxRow;
 import io.rowlock.broker.outbox.source.OutboxSource;
 import io.rowlock.broker.outbox.source.ParkReason;
+import io.rowlock.broker.outbox.source.ParkedRow;
+import io.rowlock.broker.outbox.source.ParkedStore;
 import io.rowlock.broker.outbox.source.SinkStore;
 import io.rowlock.broker.outbox.source.StoredBatch;
 import io.rowlock.broker.outbox.source.TopicConsumers;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -51,7 +54,7 @@ public final class SimOutbox {
             TreeMap<Long, OutboxRow> rows,
             Map<Long, Scheduled> scheduled,
             Map<PartitionId, StoredBatch> batches,
-            Map<Long, ParkReason> parked,
+            TreeMap<Long, ParkedStore.Loaded> parked,
             @Nullable Lease lease) {}
 
     public final String name;
@@ -70,7 +73,15 @@ public final class SimOutbox {
     private final SimWorld world;
     private TreeMap<Long, OutboxRow> rows = new TreeMap<>();
     private Map<PartitionId, StoredBatch> batches = new LinkedHashMap<>();
-    private Map<Long, ParkReason> parked = new TreeMap<>();
+    private TreeMap<Long, ParkedStore.Loaded> parked = new TreeMap<>();
+    private final Map<Long, ParkReason> discarded = new HashMap<>();
+
+    /** Whether the holder of the claim has listed the parked rows, and so must keep their order. */
+    private boolean isOrdered;
+
+    /** The rows that have waited for a parked one. */
+    public final Set<Long> waited = new HashSet<>();
+
     private @Nullable Lease lease;
     private Map<Long, Scheduled> scheduled = new TreeMap<>();
 
@@ -178,7 +189,84 @@ public final class SimOutbox {
 
     @Nullable
     public ParkReason parkReason(long id) {
-        return parked.get(id);
+        ParkedStore.Loaded row = parked.get(id);
+        return row == null ? discarded.get(id) : ParkReason.valueOf(row.parked().reason());
+    }
+
+    /** Calls {@code rowlock.discard_parked} for each parked row. */
+    public void discardParked() {
+        if (!parked.isEmpty()) {
+            parked.forEach((id, row) ->
+                    discarded.put(id, ParkReason.valueOf(row.parked().reason())));
+            parked.clear();
+            replicated = null;
+        }
+    }
+
+    private ParkedStore parkedOver(SimStoreConnection connection) {
+        return new ParkedStore() {
+            private <T> CompletionStage<T> call(Supplier<T> statement) {
+                return connection.call(() -> transmit(statement.get(), Stream.empty()));
+            }
+
+            @Override
+            public void keepOrder() {
+                // This model has no rows of earlier releases, so each parked row is ordered.
+            }
+
+            @Override
+            public CompletionStage<List<ParkedRow>> list() {
+                return call(() -> {
+                    isOrdered = true;
+                    return parked.values().stream().map(Loaded::parked).toList();
+                });
+            }
+
+            @Override
+            public CompletionStage<List<Loaded>> loadAfter(long id, int rowsMax, int bytesMax) {
+                return call(() -> parked.tailMap(id, false).values().stream()
+                        .filter(row -> row.parked().isRetriedByRelay())
+                        .limit(rowsMax)
+                        .toList());
+            }
+
+            /** In this model, no retry changes a row's id. */
+            @Override
+            public CompletionStage<List<OutboxChanges.Moved>> misplaced() {
+                return call(List::of);
+            }
+
+            @Override
+            public CompletionStage<Map<PartitionId, List<Waiting>>> firstRows(
+                    Map<PartitionId, Long> lanes, int rowsMax) {
+                return call(() -> {
+                    Map<PartitionId, List<Waiting>> found = new HashMap<>();
+                    lanes.forEach((lane, firstId) -> found.put(
+                            lane,
+                            rows.tailMap(firstId).values().stream()
+                                    .filter(row -> lane.equals(row.lane()))
+                                    .limit(rowsMax)
+                                    .map(row -> new Waiting(row.id(), row.size()))
+                                    .toList()));
+                    return found;
+                });
+            }
+        };
+    }
+
+    private void requireNoOvertaking(OutboxRow row) {
+        for (ParkedStore.Loaded earlier : parked.headMap(row.id()).values()) {
+            if (isOrdered
+                    && row.key() != null
+                    && earlier.parked().holdsKey()
+                    && earlier.row().topic().equals(row.topic())
+                    && Arrays.equals(earlier.row().key(), row.key())) {
+                throw new ClientHistory.Violation(
+                        11,
+                        "row " + row.id() + " overtakes the parked row "
+                                + earlier.row().id());
+            }
+        }
     }
 
     /** A process's view of this database. */
@@ -287,6 +375,11 @@ public final class SimOutbox {
             }
 
             @Override
+            public ParkedStore parked() {
+                return parkedOver(connection);
+            }
+
+            @Override
             public SinkStore sinks() {
                 return sinks.over(connection);
             }
@@ -326,6 +419,7 @@ public final class SimOutbox {
             }
             world.events.count("outbox takeovers");
         }
+        isOrdered = false;
         world.events.count("stored batches resumed", batches.size());
         lease = new Lease(nodeId, token, world.nowMillis() + duration.toMillis(), server);
         replicated = null;
@@ -357,9 +451,17 @@ public final class SimOutbox {
         }
         lease = new Lease(held.nodeId(), token + 1, world.nowMillis() + duration.toMillis(), server);
         for (OutboxChanges.Parked each : changes.parked()) {
-            rows.remove(each.rowId());
-            parked.put(each.rowId(), each.reason());
+            OutboxRow row = Objects.requireNonNull(rows.remove(each.rowId()));
+            parked.put(
+                    row.id(),
+                    new ParkedStore.Loaded(ParkedRow.of(row, each.reason(), each.message()), moved(row, null)));
         }
+        changes.retried().stream()
+                .flatMap(id -> Stream.ofNullable(parked.remove(id)))
+                .forEach(each -> rows.put(each.row().id(), each.row()));
+        changes.moved().forEach(each -> rows.computeIfPresent(each.rowId(), (id, row) -> moved(row, each.to())));
+        changes.moved().forEach(each -> waited.add(each.rowId()));
+        changes.held().stream().filter(each -> each.lane().index() < 0).forEach(each -> waited.add(each.rowId()));
         changes.finished()
                 .forEach(id -> Objects.requireNonNull(batches.remove(id)).rows().forEach(row -> rows.remove(row.id())));
         changes.cancelled().forEach(batches::remove);
@@ -373,6 +475,7 @@ public final class SimOutbox {
             if (batches.put(batch.partition(), batch) != null) {
                 throw new ClientHistory.Violation(11, "a second batch was stored for " + batch.partition());
             }
+            batch.rows().forEach(this::requireNoOvertaking);
             batch.rows().forEach(row -> firstSentMillis.putIfAbsent(row.id(), world.nowMillis()));
             batch.rows().forEach(row -> sentTo.put(row.id(), batch.partition().index()));
         }

@@ -298,21 +298,20 @@ class OutboxTest {
     }
 
     @Test
-    void parksRowsThatCannotBeWrittenUntilTheyAreRetriedOrDiscarded() throws SQLException {
+    void parksRowsThatCannotBeWrittenUntilTheyAreValidOrDiscarded() throws SQLException {
         broker.createTopic("strict", 1, Map.of("cleanup.policy", "compact", "max.message.bytes", "200"));
         shop.run("""
                 SELECT rowlock.produce('strict', 'k', 'first'), rowlock.produce('strict', NULL, 'no key'),
-                    rowlock.produce('strict', 'k', repeat('x', 300)), rowlock.produce('strict', 'k', 'far', partition => 1),
+                    rowlock.produce('strict', 'large', repeat('x', 300)), rowlock.produce('strict', 'far', 'far', partition => 1),
                     rowlock.produce('__consumer_offsets', 'k', 'internal'), rowlock.produce('strict', 'k', 'last')""");
+        shop.await(
+                "SELECT reason FROM rowlock.v_outbox_parked", "INVALID", "TOO_LARGE", "UNKNOWN_PARTITION", "INVALID");
         assertThat(values("strict")).containsExactly("first", "last");
-        assertThat(shop.query("SELECT reason FROM rowlock.v_outbox_parked"))
-                .containsExactly("INVALID", "TOO_LARGE", "UNKNOWN_PARTITION", "INVALID");
         try (Admin admin = Clients.admin(broker::bootstrapServers)) {
             Clients.done(admin.createPartitions(Map.of("strict", NewPartitions.increaseTo(2)))
                     .all());
         }
-        assertThat(shop.query("SELECT rowlock.retry_parked(id) FROM rowlock.v_outbox_parked WHERE partition = 1"))
-                .containsExactly("t");
+        shop.await("SELECT reason FROM rowlock.v_outbox_parked", "INVALID", "TOO_LARGE", "INVALID");
         assertThat(shop.query("SELECT rowlock.discard_parked(id) FROM rowlock.v_outbox_parked"))
                 .containsExactly("t", "t", "t");
         assertThat(records("strict", 2))

@@ -87,21 +87,21 @@ final class SampleOutbox {
                 .containsExactly("2");
     }
 
-    /** Each row reaches the topic once, the parked one after a retry, and so does a new row. */
+    /** Each row reaches the topic once, the parked one once its partition exists, and so does a new row. */
     void assertRelayedOnce(String bootstrap) throws ExecutionException, InterruptedException, SQLException {
         produce("new", 0);
         database.awaitEmpty();
         assertThat(SampleData.committedValues(bootstrap, output))
                 .containsExactly("relayed", "unconfirmed", "pending", "new");
-        assertThat(database.query("SELECT reason FROM rowlock.v_outbox_parked")).containsExactly("UNKNOWN_PARTITION");
+        // A negative size shows that the relay has checked a row of an earlier release, and will retry it.
+        database.await("SELECT reason FROM rowlock.outbox_parked WHERE size < 0", "UNKNOWN_PARTITION");
 
         try (Admin admin = SampleData.admin(bootstrap)) {
             admin.createPartitions(Map.of(name, NewPartitions.increaseTo(2)))
                     .all()
                     .get();
         }
-        assertThat(database.query("SELECT rowlock.retry_parked(id) FROM rowlock.v_outbox_parked"))
-                .containsExactly("t");
+        database.await("SELECT id FROM rowlock.v_outbox_parked");
         database.awaitEmpty();
         assertThat(SampleData.committedValues(bootstrap, new TopicPartition(name, 1)))
                 .containsExactly("parked");

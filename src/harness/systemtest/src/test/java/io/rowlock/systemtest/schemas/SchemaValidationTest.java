@@ -217,7 +217,29 @@ class SchemaValidationTest {
                         .formatted(topic, valid, invalid));
         database.await(
                 "SELECT reason || ' ' || (message LIKE '%field amount%') FROM rowlock.v_outbox_parked", "INVALID true");
+        database.await("SELECT blocked_partitions FROM rowlock.v_outbox_backlog", "{-1}");
+        assertThat(count(topic)).isEqualTo(1);
+        database.own("SELECT rowlock.discard_parked(id) FROM rowlock.v_outbox_parked");
         database.awaitEmpty();
+        assertThat(count(topic)).isEqualTo(2);
+    }
+
+    @Test
+    void anOutboxRowWaitsForASchemaThatIsRegisteredLate() {
+        String topic = Clients.topic(node, "late", 1, PAYLOAD);
+        int next =
+                schemas.register("late-first", "JSON", "{\"title\": \"first\"}").id() + 1;
+        OutboxDatabase database = new OutboxDatabase(postgres.access(), postgres.access());
+        database.run(
+                "SELECT rowlock.produce('%s', 'k', '\\x00'::bytea || int4send(%d) || '{}'::bytea) FROM generate_series(1, 2)"
+                        .formatted(topic, next));
+        database.await("SELECT reason FROM rowlock.v_outbox_parked", "INVALID");
+
+        assertThat(schemas.register(topic + "-value", "JSON", "{\"title\": \"late\"}")
+                        .id())
+                .isEqualTo(next);
+
+        database.await("SELECT id FROM rowlock.outbox UNION ALL SELECT id FROM rowlock.outbox_parked");
         assertThat(count(topic)).isEqualTo(2);
     }
 

@@ -31,7 +31,7 @@ public record OutboxRow(
     /** An estimate of the heap that the objects of a row or of a header need, without their content. */
     public static final int OBJECT_BYTES = 128;
 
-    /** Why a row cannot be relayed to any topic. */
+    /** Why a row cannot be relayed. */
     public record Defect(ParkReason reason, String message) {}
 
     /** A record header. */

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * A database with an outbox. The relay makes one call at a time, on a thread that serves only this source, so calls may block.
  * Each call is atomic. A failed call may still take effect, even later.
  *
- * <p>Rows are in the main queue until the relay holds them in the lane of a partition.
+ * <p>Rows are in the main queue until the relay holds them in the lane of a partition, or in a waiting lane, whose index is -1.
  */
 public interface OutboxSource {
     /** The name of the source in the cluster's own database. */
@@ -94,6 +94,9 @@ public interface OutboxSource {
 
     /** Sets each position to an offset, unless it has changed since it was read. */
     CompletionStage<Void> resetPositions(Map<ConsumerPosition, Long> offsets);
+
+    /** The relay calls it between the calls of this source. */
+    ParkedStore parked();
 
     /** The sinks of the same database. Another thread uses them. */
     SinkStore sinks();

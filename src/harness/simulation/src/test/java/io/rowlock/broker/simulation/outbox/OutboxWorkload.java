@@ -130,6 +130,9 @@ final class OutboxWorkload implements Invariant {
             if (!finishing && random.chance(2)) {
                 outbox.failOver();
             }
+            if (random.chance(20)) {
+                outbox.discardParked();
+            }
         }
     }
 
@@ -329,6 +332,7 @@ final class OutboxWorkload implements Invariant {
 
     private void checkLog(int partition, Collection<Long> ids, Set<Long> delivered) {
         Map<String, Long> latestCall = new HashMap<>();
+        Map<String, Long> latestOfKey = new HashMap<>();
         Map<Long, Long> latestOfTransaction = new HashMap<>();
         for (long id : ids) {
             Call call = Objects.requireNonNull(calls.get(id));
@@ -341,6 +345,21 @@ final class OutboxWorkload implements Invariant {
                     "is in the wrong partition");
             if (call.dueMillis >= 0) {
                 world.events.count("scheduled records delivered");
+                continue;
+            }
+            if (key != null) {
+                require(
+                        latestCall.merge(call.outbox.name + "/" + key[0], id, Math::max) < call.commitTick,
+                        call,
+                        "follows a later row of its key");
+                require(
+                        latestOfKey.merge(call.commitTick + "/" + key[0], id, Math::max) == id,
+                        call,
+                        "follows a later row of its key and transaction");
+            }
+            if (call.outbox.waited.contains(id)) {
+                // Other keys continue while a row waits for a parked one.
+                world.events.count("rows delivered after a parked one");
                 continue;
             }
             require(

@@ -70,8 +70,8 @@ public final class OutboxRoutes {
         api.post(
                         "/outboxes/{outbox}/parked/{row}/retry",
                         "retryParkedRow",
-                        "Move a parked row to the end of the outbox")
-                .description(changeRights + " If the cause remains, the relay parks the row again with a new id.")
+                        "Return a parked row to the outbox")
+                .description(changeRights + " If the cause remains, the relay parks the row again.")
                 .parameters(ROW)
                 .returnsNothing(
                         "The row waits for the relay.",
