@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.memory.InMemoryMetadataStore;
+import io.rowlock.broker.config.HiddenConfig;
 import io.rowlock.broker.coordinator.memory.InMemoryCoordinatorStore;
 import io.rowlock.broker.group.streams.StreamsRequests;
 import io.rowlock.broker.group.streams.StreamsStatus;
@@ -101,7 +102,7 @@ class StreamsGroupApisTest extends GroupApisFixture {
 
         var changelog = Objects.requireNonNull(image().topic(group + "-changelog"));
         assertThat(changelog.partitions()).hasSize(2);
-        assertThat(changelog.configs()).isEqualTo(Map.of("cleanup.policy", "compact"));
+        assertThat(HiddenConfig.settingsOf(changelog.configs())).isEqualTo(Map.of("cleanup.policy", "compact"));
         DescribedGroup described = describe();
         assertThat(described.groupState()).isEqualTo("Stable");
         assertThat(described.assignorName()).isEqualTo(version == 0 ? null : "sticky");

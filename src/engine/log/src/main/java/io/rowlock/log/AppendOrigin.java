@@ -6,6 +6,6 @@ public enum AppendOrigin {
     CLIENT,
     /** A coordinator's marker or record: epochs are checked, sequences are not. */
     COORDINATOR,
-    /** A link: any number of batches that have their offsets and leader epoch. No producer state is checked. */
+    /** A link, or a leader that leaves a gap: any number of batches that have their offsets and leader epoch. No producer state is checked. */
     LINK
 }

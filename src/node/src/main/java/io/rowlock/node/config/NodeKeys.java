@@ -63,7 +63,7 @@ public final class NodeKeys {
             "",
             ValueParser::rack,
             "The node's failure domain, such as an availability zone. Replicas are spread"
-                    + " over racks, and consumers can fetch from their own rack.");
+                    + " over racks, or else over hosts. Consumers can fetch from their own rack.");
     static final NodeKey<String> LISTENER_HOST = new NodeKey<>(
             "rowlock.listeners.<name>.host",
             "127.0.0.1",
@@ -175,7 +175,7 @@ public final class NodeKeys {
             "fsync",
             oneOf(Durability.class),
             "Where an acknowledged record is: synced to disk (fsync), in the page cache of every"
-                    + " in-sync replica (replicated), or in the leader's page cache (async).");
+                    + " in-sync replica (replicated), or with acks=1 only in the leader's page cache (async).");
     static final NodeKey<Long> DISK_RESERVE = new NodeKey<>(
             "rowlock.log.disk-reserve",
             "1G",

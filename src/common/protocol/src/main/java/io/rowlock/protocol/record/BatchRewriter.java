@@ -65,6 +65,14 @@ public final class BatchRewriter {
         return seal(header(source, attributes, RecordBatch.NO_TIMESTAMP, source.maxTimestamp(), 0, 0));
     }
 
+    /** Builds a batch without records and without a producer that takes up this many offsets. */
+    public static ByteBuf spanning(int offsets, long timestamp) {
+        ByteBuf one = new RecordBatchBuilder(CompressionType.NONE)
+                .add(timestamp, new byte[0], new byte[0])
+                .build();
+        return seal(empty(new RecordBatch(one)).setInt(RecordBatch.LAST_OFFSET_DELTA_INDEX, offsets - 1));
+    }
+
     /** The records with timestamps that count from a base that is {@code by} earlier. */
     private static ByteBuf shifted(ByteBuf records, long by) {
         ByteBuf out = Unpooled.buffer(records.readableBytes() + 16);

@@ -33,7 +33,7 @@ public final class RecordBatch {
     private static final int LEADER_EPOCH_INDEX = 12;
     static final int CRC_INDEX = 17;
     static final int ATTRIBUTES_INDEX = 21;
-    private static final int LAST_OFFSET_DELTA_INDEX = 23;
+    static final int LAST_OFFSET_DELTA_INDEX = 23;
     static final int BASE_TIMESTAMP_INDEX = 27;
     static final int MAX_TIMESTAMP_INDEX = 35;
     private static final int PRODUCER_ID_INDEX = 43;

@@ -286,6 +286,11 @@ final class PostgresReader implements MetadataReader {
     }
 
     @Override
+    public Map<PartitionId, Long> reportedHighWatermarks(Collection<PartitionId> ids) {
+        return ProgressRows.highWatermarks(sql, List.copyOf(ids));
+    }
+
+    @Override
     public LostPeriod lostPeriod() {
         return RestoredStateRows.lostPeriod(sql);
     }

@@ -1,8 +1,12 @@
 package io.rowlock.store.metadata;
 
+import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.store.PartitionProgress;
 import io.rowlock.store.jdbc.Sql;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.UUID;
 
 /** Writes the leaders' offset reports to {@code rowlock.partition_progress}, for the SQL views, and completes
  * the records of unclean elections. */
@@ -42,6 +46,19 @@ final class ProgressRows {
             """;
 
     private ProgressRows() {}
+
+    static Map<PartitionId, Long> highWatermarks(Sql sql, List<PartitionId> ids) {
+        Map<PartitionId, Long> offsets = new HashMap<>();
+        sql.forEach(
+                """
+                SELECT topic_id, partition_index, high_watermark FROM rowlock.partition_progress
+                JOIN unnest(?::uuid[], ?::integer[]) AS given (topic_id, partition_index) USING (topic_id, partition_index)
+                """,
+                row -> offsets.put(new PartitionId(row.getObject(1, UUID.class), row.getInt(2)), row.getLong(3)),
+                Sql.column("uuid", ids, PartitionId::topicId),
+                Sql.ints(ids, PartitionId::index));
+        return offsets;
+    }
 
     static void report(Sql sql, List<PartitionProgress> reports) {
         updateWithRetry(

@@ -23,6 +23,7 @@ import io.rowlock.broker.cluster.store.NodeRegistration;
 import io.rowlock.broker.cluster.store.Reassignment;
 import io.rowlock.broker.cluster.store.ReplicaCondition;
 import io.rowlock.broker.config.BrokerSettings;
+import io.rowlock.broker.config.HiddenConfig;
 import io.rowlock.broker.config.replication.BalancerValues;
 import io.rowlock.testkit.SimClock;
 import io.rowlock.testkit.SimRandom;
@@ -117,6 +118,15 @@ final class PlannedCluster {
     /** Creates a topic whose partitions all have these replicas. */
     void create(String topic, int partitions, Integer... replicas) {
         create(topic, Collections.nCopies(partitions, List.of(replicas)));
+    }
+
+    void createAutomatic(String topic, int partitions, Integer... replicas) {
+        await(store.createTopics(List.of(new NewTopic(
+                random.uuid(),
+                topic,
+                false,
+                Collections.nCopies(partitions, List.of(replicas)),
+                HiddenConfig.AUTOMATIC_FACTOR.with(Map.of(), "true")))));
     }
 
     void create(String topic, List<List<Integer>> replicas) {

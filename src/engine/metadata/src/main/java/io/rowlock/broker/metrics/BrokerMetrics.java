@@ -106,7 +106,7 @@ public final class BrokerMetrics {
     public static final Metric UNDER_MIN_ISR = Metric.gauge(
             "rowlock_partitions_under_min_isr",
             "Partitions that this node leads and whose ISR is smaller than"
-                    + " min.insync.replicas. They reject acks=all");
+                    + " min.insync.replicas. They reject writes");
     public static final Metric LEADERLESS = Metric.gauge(
             "rowlock_partitions_without_leader",
             "Partitions without a leader in the whole cluster, according to this node's metadata");

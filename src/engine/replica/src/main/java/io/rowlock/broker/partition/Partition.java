@@ -1,6 +1,7 @@
 package io.rowlock.broker.partition;
 
 import io.rowlock.broker.cluster.image.PartitionInfo;
+import io.rowlock.broker.cluster.loss.OffsetGap;
 import io.rowlock.broker.cluster.store.IsrChange;
 import io.rowlock.broker.cluster.store.IsrChangeResult;
 import io.rowlock.broker.partition.PartitionOwner.FollowerFetch;
@@ -267,11 +268,11 @@ public final class Partition {
      *
      * @param brokerEpoch this node's broker epoch in the same metadata image
      */
-    void applyAssignment(PartitionInfo assignment, long brokerEpoch, PartitionSettings newSettings) {
+    void applyAssignment(PartitionInfo assignment, long brokerEpoch, PartitionSettings newSettings, OffsetGap gap) {
         owner.assertOwned();
         // Staged batches carry the previous leader epoch.
         writeAndSync();
-        roles.assign(assignment, brokerEpoch);
+        roles.assign(assignment, brokerEpoch, gap);
         settings = newSettings;
         updateRole();
         lifecycle.reportConditionIfChanged();

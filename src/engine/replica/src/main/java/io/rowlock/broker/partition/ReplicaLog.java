@@ -7,6 +7,7 @@ import io.rowlock.broker.partition.storage.PartitionKey;
 import io.rowlock.log.AppendOrigin;
 import io.rowlock.log.LogFailedException;
 import io.rowlock.log.LogProducers;
+import io.rowlock.log.LogView;
 import io.rowlock.log.PartitionLog;
 import io.rowlock.log.StageResult;
 import io.rowlock.log.SyncRequest;
@@ -139,6 +140,12 @@ final class ReplicaLog {
     /** The log end offset, without staged batches. */
     long endOffset() {
         return requireOpen().view().logEndOffset();
+    }
+
+    /** Returns -1 if the log is empty. */
+    int epochOfLastBatch() {
+        LogView view = requireOpen().view();
+        return view.logEndOffset() > view.logStartOffset() ? view.epochOf(view.logEndOffset() - 1) : -1;
     }
 
     /**

@@ -6,6 +6,7 @@ import io.rowlock.broker.cluster.image.NodeInfo;
 import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.image.PartitionInfo;
 import io.rowlock.broker.cluster.image.TopicInfo;
+import io.rowlock.broker.cluster.loss.OffsetGap;
 import io.rowlock.broker.cluster.loss.UncleanPartitions;
 import io.rowlock.broker.cluster.undo.TopicStart;
 import io.rowlock.broker.config.InvalidSettingException;
@@ -235,7 +236,11 @@ public final class ReplicaManager {
                 }
                 Partition target = partition;
                 // Opening a log does not give the replica a role, so this step is awaited separately.
-                changes.add(target.owner().run(target, () -> target.applyAssignment(info, brokerEpoch, topicSettings)));
+                OffsetGap gap = image.entries()
+                        .get(OffsetGap.STORED)
+                        .getOrDefault(target.key().id(), OffsetGap.NONE);
+                changes.add(target.owner()
+                        .run(target, () -> target.applyAssignment(info, brokerEpoch, topicSettings, gap)));
             } else {
                 Partition moved = next[info.index()];
                 if (moved != null) {

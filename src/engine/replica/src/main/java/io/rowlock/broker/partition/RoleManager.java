@@ -1,7 +1,11 @@
 package io.rowlock.broker.partition;
 
+import io.netty.buffer.ByteBuf;
 import io.rowlock.broker.cluster.image.PartitionInfo;
+import io.rowlock.broker.cluster.loss.OffsetGap;
+import io.rowlock.log.AppendOrigin;
 import io.rowlock.log.PartitionLog;
+import io.rowlock.log.StageResult;
 import io.rowlock.protocol.ErrorCode;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +27,8 @@ final class RoleManager {
 
     /** Whether a leader has added this replica to the ISR while this process ran, and it has stayed there. */
     private boolean admitted;
+
+    private OffsetGap gap = OffsetGap.NONE;
 
     private boolean closing;
 
@@ -60,12 +66,13 @@ final class RoleManager {
     }
 
     /** Stores the partition's metadata for the next {@link #update}. */
-    void assign(PartitionInfo newAssignment, long newBrokerEpoch) {
+    void assign(PartitionInfo newAssignment, long newBrokerEpoch, OffsetGap newGap) {
         PartitionInfo before = assignment;
         admitted = newAssignment.inSyncReplicas().contains(environment.nodeId())
                 && (admitted || (before != null && isAdmission(before, newAssignment)));
         assignment = newAssignment;
         brokerEpoch = newBrokerEpoch;
+        gap = newGap;
     }
 
     /** An unclean election also adds a replica to the ISR, but leaves it alone there, and completes no reassignment. */
@@ -111,8 +118,9 @@ final class RoleManager {
         }
         long start = log.endOffset();
         if (!log.change(
-                "cannot record the start of leader epoch " + info.leaderEpoch(),
-                current -> current.assignEpochStart(info.leaderEpoch(), start))) {
+                        "cannot record the start of leader epoch " + info.leaderEpoch(),
+                        current -> current.assignEpochStart(info.leaderEpoch(), start))
+                || !leaveGap(info.leaderEpoch(), start)) {
             return;
         }
         if (role instanceof FollowerRole follower) {
@@ -124,6 +132,20 @@ final class RoleManager {
                 partition, environment, log, published, appends, info, brokerEpoch, minInSyncReplicas, start);
         role = next;
         next.begin();
+    }
+
+    /** Returns false if the write has failed. A log that a link copies keeps the offsets of its source. */
+    private boolean leaveGap(int leaderEpoch, long end) {
+        if (gap.equals(OffsetGap.NONE) || partition.linkedLog().isReadOnly()) {
+            return true;
+        }
+        long until = gap.nextOffset(end, log.epochOfLastBatch());
+        if (until == end) {
+            return true;
+        }
+        ByteBuf batches = GapBatches.between(
+                end, until, leaderEpoch, partition.owner().clock().wallMillis());
+        return log.stage(batches, leaderEpoch, AppendOrigin.LINK) instanceof StageResult.Staged && log.write();
     }
 
     private void makeFollower(PartitionInfo info) {

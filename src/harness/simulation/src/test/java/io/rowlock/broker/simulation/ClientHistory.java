@@ -1,5 +1,6 @@
 package io.rowlock.broker.simulation;
 
+import io.rowlock.protocol.record.RecordBatch;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -91,6 +92,13 @@ public final class ClientHistory {
     void skipped(int partition, long from, long until) {
         if (!cluster.losses.excusesGapInBucket(partition)) {
             throw new Violation(1, "a fetch of partition " + partition + " skips from offset " + from + " to " + until);
+        }
+    }
+
+    /** Checks a batch without records, which only an election that may have lost records leaves. */
+    void passedGap(int partition, RecordBatch gap) {
+        if (!cluster.losses.anySince(partition, 0) && cluster.world.events.of("stores put back") == 0) {
+            throw new Violation(1, "partition " + partition + " has the gap " + gap + " without such an election");
         }
     }
 

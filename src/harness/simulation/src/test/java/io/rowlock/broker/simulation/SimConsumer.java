@@ -1,6 +1,5 @@
 package io.rowlock.broker.simulation;
 
-import io.netty.buffer.ByteBuf;
 import io.rowlock.net.peer.ReceivedRecords;
 import io.rowlock.protocol.ApiKey;
 import io.rowlock.protocol.ApiMessage;
@@ -9,6 +8,7 @@ import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.FetchRequest;
 import io.rowlock.protocol.message.FetchResponse;
 import io.rowlock.protocol.message.FetchResponse.PartitionData;
+import io.rowlock.protocol.record.RecordBatch;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -102,8 +102,16 @@ final class SimConsumer {
 
     private void take(PartitionData data, long fetchOffset) {
         if (data.records() instanceof BufferRecords records) {
-            ByteBuf bytes = records.buffer();
-            Records.forEach(bytes, (offset, value) -> {
+            Records.forEachBatch(records.buffer(), batch -> take(batch, data, fetchOffset));
+        }
+    }
+
+    private void take(RecordBatch batch, PartitionData data, long fetchOffset) {
+        if (batch.count() == 0 && batch.baseOffset() <= Math.max(position, fetchOffset)) {
+            history.passedGap(partition, batch);
+            position = Math.max(position, batch.nextOffset());
+        } else {
+            Records.forEach(batch, (offset, value) -> {
                 long expected = Math.max(position, fetchOffset);
                 if (offset > expected) {
                     history.skipped(partition, expected, offset);

@@ -10,6 +10,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
@@ -19,7 +21,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
  * Tests unclean leader election. If a topic allows it, a partition continues without its last ISR member, and so does
- * an idempotent producer.
+ * an idempotent producer. A consumer that has read the lost records skips none of the new ones.
  */
 @SafetyTier
 class UncleanElectionTest {
@@ -61,6 +63,8 @@ class UncleanElectionTest {
             cluster.node(2).kill();
             cluster.awaitDeposed(2);
             send(producer, only);
+            Clients.done(admin.alterConsumerGroupOffsets("ahead", Map.of(only, new OffsetAndMetadata(2 * RECORDS)))
+                    .all());
             cluster.node(1).kill();
             cluster.node(2).start();
             await("node 2 leads", admin, topic, 2, 1);
@@ -69,5 +73,12 @@ class UncleanElectionTest {
             await("node 1 has cut what only it had", admin, topic, 2, 2);
         }
         assertThat(Clients.readAll(cluster, List.of(only), Map.of())).hasSize(2 * RECORDS);
+
+        // The group has read the lost records, and its commit has no leader epoch that would reveal their loss.
+        try (Consumer<byte[], byte[]> ahead =
+                Clients.consumer(cluster, Map.of("group.id", "ahead", "auto.offset.reset", "none"))) {
+            ahead.assign(List.of(only));
+            assertThat(Clients.pollCount(ahead, RECORDS)).hasSize(RECORDS);
+        }
     }
 }

@@ -69,8 +69,10 @@ class FullClusterTest {
             writeOrders();
             assertThat(rowlock("doctor").out())
                     .contains("Node 1 is demoted, because its disk was full", "ran out of disk space");
+            theOtherNodesTakeNewReplicas();
             disks.get(0).empty();
             cluster.awaitInSync("orders");
+            cluster.awaitInSync("automatic");
 
             for (String remedy :
                     List.of("topic trim bulk --before latest --yes", "topic alter bulk --config retention.ms=1000")) {
@@ -101,6 +103,23 @@ class FullClusterTest {
     @AfterEach
     void unmount() {
         disks.forEach(SmallDisk::close);
+    }
+
+    /** Every request goes to the full node first. */
+    private void theOtherNodesTakeNewReplicas() {
+        for (String words : List.of(
+                "topic create automatic --partitions 3",
+                "topic create single --partitions 4 --replication-factor 1",
+                "topic alter single --replication-factor 2 --yes")) {
+            TestServers.commandLine("full-cluster-command")
+                    .run((words + " --bootstrap-server " + cluster.node(1).bootstrap()).split(" "))
+                    .expectSuccess();
+        }
+        assertThat(cluster.query("SELECT DISTINCT unnest(replicas) FROM rowlock.v_partitions WHERE topic = 'single'"))
+                .containsExactlyInAnyOrder(2, 3);
+        assertThat(rowlock("topic alter single --replication-factor 3 --yes").err())
+                .contains("only the nodes [2, 3]");
+        Clients.fill(cluster, Clients.partitions("automatic", 3), 10);
     }
 
     private void writeOrders() {

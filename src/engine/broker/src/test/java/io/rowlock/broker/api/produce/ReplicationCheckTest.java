@@ -36,12 +36,12 @@ class ReplicationCheckTest {
     }
 
     @Test
-    void waitsOnlyForAcksAllWithFollowersInTheIsr() {
+    void waitsOnlyForAnAcknowledgementWithFollowersInTheIsr() {
         UUID id = cluster.topic("orders").id();
         assertThat(areAwaited(-1, BY_NAME, "orders", 0)).isFalse();
         assertThat(areAwaited(-1, BY_NAME, "orders", 0, 1)).isTrue();
         assertThat(areAwaited(-1, id, "", 1)).isTrue();
-        assertThat(areAwaited(1, id, "", 1)).isFalse();
+        assertThat(areAwaited(1, id, "", 1)).isTrue();
         assertThat(areAwaited(0, id, "", 1)).isFalse();
     }
 

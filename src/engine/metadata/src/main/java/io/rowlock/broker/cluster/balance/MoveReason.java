@@ -12,6 +12,10 @@ public enum MoveReason {
     REPLICA_COUNT,
     LEADER_COUNT;
 
+    public boolean mayChangeFactor() {
+        return this == RETIRING_NODE || this == REPLICATION_FACTOR;
+    }
+
     /** The name that is stored and shown. */
     public String label() {
         return FieldType.labelOf(this);

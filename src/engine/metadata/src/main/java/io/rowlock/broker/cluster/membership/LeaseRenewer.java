@@ -6,6 +6,8 @@ import io.rowlock.ports.Clock;
 import io.rowlock.ports.Scheduler;
 import io.rowlock.ports.async.Stages;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
@@ -37,6 +39,9 @@ public final class LeaseRenewer {
         /** Called after every renewal, whether it succeeded or not. */
         default void onRenewal(boolean confirmed) {}
     }
+
+    /** A node that starts on a copy of this data directory watches the lease for 2 s, and must see a renewal. */
+    private static final Duration INTERVAL_MAX = Duration.ofMillis(1_500);
 
     private final MetadataStore store;
     private final Clock clock;
@@ -137,7 +142,7 @@ public final class LeaseRenewer {
     }
 
     private Duration interval() {
-        return ttl.dividedBy(4);
+        return Collections.min(List.of(ttl.dividedBy(4), INTERVAL_MAX));
     }
 
     private void tick() {

@@ -346,7 +346,7 @@ public final class InMemoryMetadataStore extends StateMachineStore {
     }
 
     private InMemoryReader reader() {
-        return new InMemoryReader(shared.rows, shared.clock.monotonicNanos());
+        return new InMemoryReader(shared.rows, shared.progress, shared.clock.monotonicNanos());
     }
 
     private <T> T commit(Function<MetadataTransaction, T> rule) {

@@ -12,6 +12,7 @@ import io.rowlock.broker.cluster.rules.RecoveryStatus;
 import io.rowlock.broker.cluster.rules.StoredPartition;
 import io.rowlock.broker.cluster.rules.StoredReport;
 import io.rowlock.broker.cluster.rules.StoredTopic;
+import io.rowlock.broker.cluster.store.PartitionProgress;
 import io.rowlock.broker.cluster.undo.KeptOffsets;
 import io.rowlock.broker.config.BrokerOverrides;
 import java.time.Instant;
@@ -31,7 +32,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads {@link InMemoryRows}. The store's monitor takes the place of all row locks. */
-record InMemoryReader(InMemoryRows rows, long nowNanos) implements MetadataReader {
+record InMemoryReader(InMemoryRows rows, Map<PartitionId, PartitionProgress> progress, long nowNanos)
+        implements MetadataReader {
 
     @Override
     public Cluster cluster() {
@@ -195,6 +197,14 @@ record InMemoryReader(InMemoryRows rows, long nowNanos) implements MetadataReade
     @Override
     public Map<UUID, Integer> groupCounts(Collection<UUID> topicIds) {
         return Map.of();
+    }
+
+    @Override
+    public Map<PartitionId, Long> reportedHighWatermarks(Collection<PartitionId> ids) {
+        Map<PartitionId, Long> offsets = new HashMap<>();
+        progress.forEach((id, report) -> offsets.put(id, report.highWatermark()));
+        offsets.keySet().retainAll(Set.copyOf(ids));
+        return offsets;
     }
 
     @Override

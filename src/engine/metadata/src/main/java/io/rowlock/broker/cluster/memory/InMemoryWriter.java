@@ -229,7 +229,7 @@ record InMemoryWriter(InMemoryRows rows, long nowNanos, Supplier<UUID> newId) im
     @Override
     public void write(MetadataChange.RecoveryExtended change) {
         rows.recovering.addAll(
-                new InMemoryReader(rows, nowNanos).allPartitions().keySet());
+                new InMemoryReader(rows, Map.of(), nowNanos).allPartitions().keySet());
     }
 
     @Override

@@ -51,10 +51,10 @@ final class BalancerRules {
         Map<PartitionId, PartitionInfo> changed = new HashMap<>();
         for (Map.Entry<PartitionId, BalancerChange.Step> step : change.steps().entrySet()) {
             StoredPartition row = rows.get(step.getKey());
-            PartitionInfo next = row == null ? null : after(step.getValue(), row.info(), nodes);
-            if (row == null
-                    || next == null
-                    || hasReturned(change.next().latestMove(step.getKey()), row.info(), nodes, tx)) {
+            BalancerMove move = change.next().latestMove(step.getKey());
+            boolean mayResize = move != null && move.reason().mayChangeFactor();
+            PartitionInfo next = row == null ? null : after(step.getValue(), mayResize, row.info(), nodes);
+            if (row == null || next == null || hasReturned(move, row.info(), nodes, tx)) {
                 return false;
             }
             changed.put(step.getKey(), next);
@@ -69,14 +69,15 @@ final class BalancerRules {
     }
 
     /** Returns null if the step is outdated. Partition epochs can repeat after a restore, so the leader epoch counts too. */
-    private static @Nullable PartitionInfo after(BalancerChange.Step step, PartitionInfo now, Nodes nodes) {
+    private static @Nullable PartitionInfo after(
+            BalancerChange.Step step, boolean mayResize, PartitionInfo now, Nodes nodes) {
         List<Integer> target = step.target();
         if (now.partitionEpoch() != step.seen().partitionEpoch()
                 || now.leaderEpoch() != step.seen().leaderEpoch()
                 || (target != null && !target.stream().allMatch(nodes::isActive))) {
             return null;
         }
-        return ReassignmentRules.after(new Reassignment(target, true), now, nodes);
+        return ReassignmentRules.after(new Reassignment(target, mayResize), now, nodes);
     }
 
     /** Whether a node that a new move replaces as dead is active again. That changes no partition epoch until it joins the ISR. */

@@ -1,10 +1,14 @@
 package io.rowlock.broker.cluster.rules;
 
+import io.rowlock.broker.cluster.feature.Feature;
+import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.image.PartitionInfo;
 import io.rowlock.broker.cluster.loss.Loss;
+import io.rowlock.broker.cluster.loss.OffsetGap;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -12,10 +16,8 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
 
-/** Stores what elections may have lost, as one loss for each topic. */
+/** Stores what elections may have lost, as one loss for each topic, and an {@link OffsetGap} for each partition. */
 final class ElectionLosses {
-
-    static final String GROUPS_MAY_SKIP = " Groups that have read lost records may skip the records at those offsets.";
 
     private ElectionLosses() {}
 
@@ -26,10 +28,16 @@ final class ElectionLosses {
      */
     static void report(MetadataTransaction tx, Set<PartitionId> partitions, UnaryOperator<String> explanation) {
         Map<UUID, List<PartitionInfo>> byTopic = new HashMap<>();
-        tx.read()
-                .partitions(partitions)
-                .forEach((id, row) -> byTopic.computeIfAbsent(id.topicId(), any -> new ArrayList<>())
-                        .add(row.info()));
+        Map<PartitionId, StoredPartition> rows = tx.read().partitions(partitions);
+        boolean leavesGaps = tx.entries().get(FeatureLevels.FINALIZED).isEnabled(Feature.SAFE_DEFAULTS);
+        if (leavesGaps) {
+            storeGaps(tx, rows);
+        }
+        String remedy = leavesGaps
+                ? " New records continue above their offsets."
+                : " New records take their offsets, so reset the offsets and SQL positions that were beyond the new end.";
+        rows.forEach((id, row) ->
+                byTopic.computeIfAbsent(id.topicId(), any -> new ArrayList<>()).add(row.info()));
         List<Loss> losses = new ArrayList<>();
         for (StoredTopic topic : tx.read().topics(byTopic.keySet(), List.of())) {
             List<PartitionInfo> affected = Objects.requireNonNull(byTopic.get(topic.id()));
@@ -42,9 +50,23 @@ final class ElectionLosses {
                     topic.name(),
                     indexes,
                     explanation.apply(topic.name())
-                            + " Reset the offsets and SQL positions that were beyond the new end. Highest leader epoch: "
+                            + remedy + " Highest leader epoch: "
                             + epoch + ". Partitions: " + indexes));
         }
         Loss.report(tx.entries(), losses);
+    }
+
+    /** Also drops the gaps of deleted topics. */
+    private static void storeGaps(MetadataTransaction tx, Map<PartitionId, StoredPartition> rows) {
+        Map<PartitionId, OffsetGap> earlier = tx.entries().get(OffsetGap.STORED);
+        Map<PartitionId, Long> reported = tx.read().reportedHighWatermarks(rows.keySet());
+        Map<PartitionId, OffsetGap> gaps = new HashMap<>();
+        rows.forEach((id, row) -> gaps.put(
+                id,
+                earlier.getOrDefault(id, OffsetGap.NONE)
+                        .next(row.info().leaderEpoch(), reported.getOrDefault(id, 0L))));
+        Set<PartitionId> deleted = new HashSet<>(earlier.keySet());
+        deleted.removeAll(tx.read().partitions(earlier.keySet()).keySet());
+        OffsetGap.store(tx.entries(), gaps, deleted);
     }
 }

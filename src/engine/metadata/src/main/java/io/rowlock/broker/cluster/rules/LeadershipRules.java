@@ -129,11 +129,7 @@ final class LeadershipRules {
         });
         if (!unclean.isEmpty()) {
             ElectionLosses.report(
-                    tx,
-                    unclean,
-                    topic -> "An unclean election may have lost the last records of topic " + topic
-                            + ", and new records take their offsets."
-                            + ElectionLosses.GROUPS_MAY_SKIP);
+                    tx, unclean, topic -> "An unclean election may have lost the last records of topic " + topic + ".");
             markUnclean(tx, withFollowers);
         }
         return outcomes;

@@ -67,6 +67,9 @@ public interface MetadataReader {
     /** The number of groups with offsets in each topic. A store may leave them out if offsets cost it no time. */
     Map<UUID, Integer> groupCounts(Collection<UUID> topicIds);
 
+    /** The high watermarks that the leaders last reported. Leaves out partitions without a report. */
+    Map<PartitionId, Long> reportedHighWatermarks(Collection<PartitionId> ids);
+
     /** Leaves out partitions that do not exist. */
     Map<PartitionId, StoredPartition> partitions(Collection<PartitionId> ids);
 

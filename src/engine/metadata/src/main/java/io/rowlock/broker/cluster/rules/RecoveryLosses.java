@@ -39,9 +39,18 @@ final class RecoveryLosses {
         }
     }
 
-    /** Reports even a node without partitions, because the lost commits may have moved some to it. */
+    /**
+     * Reports even a node without partitions, because the lost commits may have moved some to it. If only its former directory could
+     * have shown which, the loss names every recovering partition.
+     */
     static void onDirectoryReplaced(MetadataTransaction tx, int nodeId) {
-        if (tx.read().recoveryStatus().anyRecovering()) {
+        RecoveryStatus status = tx.read().recoveryStatus();
+        if (status.anyRecovering() && status.unsearchedNodes().contains(nodeId)) {
+            report(
+                    tx,
+                    "node " + nodeId + REPLACED + ". Lost commits may have moved any partition to it",
+                    tx.read().recovering(tx.read().allPartitions().keySet()));
+        } else if (status.anyRecovering()) {
             report(
                     tx,
                     "node " + nodeId + REPLACED,
@@ -103,11 +112,7 @@ final class RecoveryLosses {
             Loss.report(
                     tx.entries(), List.of(new Loss("a registration", "", "Acknowledged records may be lost" + why)));
         } else {
-            ElectionLosses.report(
-                    tx,
-                    partitions,
-                    topic -> "Acknowledged records may be lost in topic " + topic + why
-                            + ElectionLosses.GROUPS_MAY_SKIP);
+            ElectionLosses.report(tx, partitions, topic -> "Acknowledged records may be lost in topic " + topic + why);
         }
     }
 }

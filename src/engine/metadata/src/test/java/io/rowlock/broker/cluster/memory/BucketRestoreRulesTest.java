@@ -42,7 +42,7 @@ class BucketRestoreRulesTest {
                 Map.of(),
                 BrokerOverrides.NONE.withAllNodes(Map.of("retiring.node.ids", "3", "log.retention.ms", "5")),
                 entries));
-        MetadataTransaction tx = new MetadataTransaction(new InMemoryReader(rows, 0));
+        MetadataTransaction tx = new MetadataTransaction(new InMemoryReader(rows, Map.of(), 0));
         BucketRestoreRules.finish(
                 tx, backup, nextProducerId, new BackupState(MANIFEST, 0, 900, 5, "memory:", ""), Map.of(), List.of());
         tx.writeTo(new InMemoryWriter(rows, 0, () -> new UUID(2, 2)));

@@ -13,6 +13,7 @@ import io.rowlock.broker.cluster.backup.BackupState;
 import io.rowlock.broker.cluster.backup.ManifestId;
 import io.rowlock.broker.cluster.backup.RestoreOrigin;
 import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.cluster.loss.OffsetGap;
 import io.rowlock.broker.cluster.loss.UncleanPartitions;
 import io.rowlock.broker.cluster.store.Reassignment;
 import io.rowlock.broker.partition.PartitionView;
@@ -169,7 +170,7 @@ class BackupScenariosTest extends BackupScenarios {
 
         assertThat(leader().leaderLog().startOffset()).isPositive();
         assertThat(send(idempotentBatch()).baseOffset()).isZero();
-        assertThat(leader().endOffset()).isEqualTo(6);
+        assertThat(leader().endOffset()).isEqualTo(6 + OffsetGap.MARGIN);
     }
 
     @Test
@@ -263,7 +264,7 @@ class BackupScenariosTest extends BackupScenarios {
         assertThat(local().subList(2, 4))
                 .map(marker -> marker.producerId() + ":" + Records.isCommit(marker))
                 .containsExactly("7:true", "8:false");
-        assertThat(leader().lastStableOffset()).isEqualTo(4);
+        assertThat(leader().lastStableOffset()).isEqualTo(leader().endOffset());
     }
 
     @Test

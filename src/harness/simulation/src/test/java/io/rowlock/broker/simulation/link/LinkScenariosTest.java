@@ -8,6 +8,8 @@ import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.cluster.link.CopyHistory;
 import io.rowlock.broker.cluster.link.LinkDefinition;
 import io.rowlock.broker.cluster.security.AuthorizationMode;
+import io.rowlock.broker.cluster.store.ConfigChange;
+import io.rowlock.broker.cluster.store.ConfigResource;
 import io.rowlock.broker.security.acl.Acl;
 import io.rowlock.broker.security.acl.CopiedAcls;
 import io.rowlock.broker.simulation.SimNode;
@@ -325,8 +327,7 @@ class LinkScenariosTest extends LinkScenario {
     @Test
     void offsetsWaitForATopicThatCannotBeCreated() {
         start();
-        cluster.nodes.get(2).losePower();
-        advance(30);
+        configureAllNodes("cordoned.node.ids", "3");
         source.createTopic("output", 1, 0);
         alter(
                 LinkOperation.UPDATE,
@@ -339,7 +340,7 @@ class LinkScenariosTest extends LinkScenario {
         assertThat(copiedEnds()).containsExactly(Map.entry(source.topic, 2L));
         assertThat(groupOffset()).isZero();
 
-        cluster.nodes.get(2).start();
+        configureAllNodes("cordoned.node.ids", "");
         advance(30);
         assertThat(copiedEnds()).containsEntry("output", 2L);
         assertThat(groupOffset()).isEqualTo(2);
@@ -401,5 +402,15 @@ class LinkScenariosTest extends LinkScenario {
         advance(200);
 
         assertIsCopy();
+    }
+
+    private void configureAllNodes(String name, String value) {
+        world.store
+                .alterConfigs(List.of(new ConfigChange(
+                        new ConfigResource.AllNodes(),
+                        (current, overrides) -> new ConfigChange.Decision.Replace(Map.of(name, value)))))
+                .toCompletableFuture()
+                .join();
+        advance(1);
     }
 }

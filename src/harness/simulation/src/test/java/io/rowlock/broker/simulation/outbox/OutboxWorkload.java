@@ -1,6 +1,5 @@
 package io.rowlock.broker.simulation.outbox;
 
-import io.netty.buffer.ByteBuf;
 import io.rowlock.broker.cluster.image.PartitionInfo;
 import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.outbox.source.OutboxRow;
@@ -23,6 +22,7 @@ import io.rowlock.broker.simulation.SimWorld;
 import io.rowlock.protocol.ApiKey;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.DeleteRecordsRequest;
+import io.rowlock.protocol.record.RecordBatch;
 import io.rowlock.testkit.SimRandom;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -257,14 +257,15 @@ final class OutboxWorkload implements Invariant {
 
     /** Adds the numeric values of the records below the high watermark, by offset. */
     static void read(PartitionView view, long from, SortedMap<Long, Long> into) {
-        for (long next = Math.max(from, view.openLog().startOffset());
-                next < view.highWatermark();
-                next = into.lastKey() + 1) {
-            ByteBuf bytes = ReplicaInvariants.read(view.openLog(), next, view.highWatermark());
-            if (!bytes.isReadable()) {
+        long next = Math.max(from, view.openLog().startOffset());
+        while (next < view.highWatermark()) {
+            List<RecordBatch> batches = new ArrayList<>();
+            Records.forEachBatch(ReplicaInvariants.read(view.openLog(), next, view.highWatermark()), batches::add);
+            if (batches.isEmpty()) {
                 return;
             }
-            Records.forEach(bytes, (offset, value) -> into.put(offset, Long.valueOf(value)));
+            batches.forEach(batch -> Records.forEach(batch, (offset, value) -> into.put(offset, Long.valueOf(value))));
+            next = batches.get(batches.size() - 1).nextOffset();
         }
     }
 

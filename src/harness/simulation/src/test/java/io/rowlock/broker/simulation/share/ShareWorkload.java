@@ -12,7 +12,6 @@ import io.rowlock.broker.share.records.Acknowledgement;
 import io.rowlock.broker.simulation.ClientHistory;
 import io.rowlock.broker.simulation.Invariant;
 import io.rowlock.broker.simulation.Records;
-import io.rowlock.broker.simulation.ReplicaInvariants;
 import io.rowlock.broker.simulation.SimBrokerProcess;
 import io.rowlock.broker.simulation.SimClient;
 import io.rowlock.broker.simulation.SimCluster;
@@ -173,9 +172,7 @@ final class ShareWorkload implements Invariant {
     private static Map<Long, String> values(@Nullable PartitionView leader) {
         LogSnapshot log = Objects.requireNonNull(leader).leaderLog();
         TreeMap<Long, String> values = new TreeMap<>();
-        for (long from = 0; from < log.endOffset(); from = values.lastKey() + 1) {
-            Records.forEach(ReplicaInvariants.read(log, from, log.endOffset()), values::put);
-        }
+        Records.batches(log).forEach(batch -> Records.forEach(batch, values::put));
         return values;
     }
 }

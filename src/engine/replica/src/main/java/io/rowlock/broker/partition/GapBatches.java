@@ -1,0 +1,29 @@
+package io.rowlock.broker.partition;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.rowlock.broker.cluster.loss.OffsetGap;
+import io.rowlock.protocol.record.BatchRewriter;
+import io.rowlock.protocol.record.RecordBatch;
+
+/** Builds the batches without records that fill an {@link OffsetGap}. Clients pass them as they pass those that compaction leaves. */
+final class GapBatches {
+
+    private GapBatches() {}
+
+    /** A batch spans fewer than 2^31 offsets. A log may jump further than that, so two batches then enclose the gap. */
+    static ByteBuf between(long from, long until, int leaderEpoch, long nowMillis) {
+        return until - from <= Integer.MAX_VALUE
+                ? empty(from, (int) (until - from), leaderEpoch, nowMillis)
+                : Unpooled.copiedBuffer(
+                        empty(from, 1, leaderEpoch, nowMillis), empty(until - 1, 1, leaderEpoch, nowMillis));
+    }
+
+    private static ByteBuf empty(long baseOffset, int offsets, int leaderEpoch, long nowMillis) {
+        ByteBuf bytes = BatchRewriter.spanning(offsets, nowMillis);
+        RecordBatch batch = new RecordBatch(bytes);
+        batch.setBaseOffset(baseOffset);
+        batch.setPartitionLeaderEpoch(leaderEpoch);
+        return bytes;
+    }
+}
