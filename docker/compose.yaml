@@ -23,8 +23,6 @@ x-environment: &environment
   QUARKUS_DATASOURCE_JDBC_URL: jdbc:postgresql://postgresql:5432/rowlock
   QUARKUS_DATASOURCE_USERNAME: rowlock
   QUARKUS_DATASOURCE_PASSWORD: rowlock
-  ROWLOCK_BROKER_DEFAULT_REPLICATION_FACTOR: "3"
-  ROWLOCK_BROKER_MIN_INSYNC_REPLICAS: "2"
   # Taken from the shell. With true, the console opens at http://localhost:18080.
   ROWLOCK_HTTP_ALLOW_REMOTE:
   ROWLOCK_LISTENERS_EXTERNAL_HOST: 0.0.0.0

@@ -45,7 +45,7 @@ groups:
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: "{{ $value }} partitions led by {{ $labels.instance }} reject acks=all: their ISR is below min.insync.replicas"
+          summary: "{{ $value }} partitions led by {{ $labels.instance }} reject writes: their ISR is below min.insync.replicas"
       - alert: RowlockPartitionsOffline
         expr: rowlock_partitions{role="offline"} > 0
         for: 1m

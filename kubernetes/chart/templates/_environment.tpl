@@ -189,11 +189,7 @@ The value "settings" over the chart's defaults.
 {{- define "rowlock.settingsEnvironment" -}}
 {{- $settings := dict "rowlock.data-dir" "/var/lib/rowlock/data" "rowlock.database.start-timeout" "5m" }}
 {{- $nodes := int .Values.nodes }}
-{{- if gt $nodes 1 }}
-{{- $_ := set $settings "rowlock.broker.default.replication.factor" (min $nodes 3) }}
-{{- end }}
 {{- if gt $nodes 2 }}
-{{- $_ := set $settings "rowlock.broker.min.insync.replicas" 2 }}
 {{- $_ := set $settings "rowlock.broker.controlled.shutdown.min.isr.wait.ms" (mul 1000 (sub .Values.terminationGracePeriodSeconds 40)) }}
 {{- end }}
 {{- if not .Values.http.enabled }}

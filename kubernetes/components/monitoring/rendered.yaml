@@ -58,7 +58,7 @@ spec:
         severity: critical
     - alert: RowlockPartitionsUnderMinIsr
       annotations:
-        summary: '{{ $value }} partitions led by {{ $labels.instance }} reject acks=all:
+        summary: '{{ $value }} partitions led by {{ $labels.instance }} reject writes:
           their ISR is below min.insync.replicas'
       expr: rowlock_partitions_under_min_isr > 0
       for: 1m

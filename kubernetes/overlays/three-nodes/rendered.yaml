@@ -394,10 +394,6 @@ spec:
                   key: password
             - name: ROWLOCK_BROKER_CONTROLLED_SHUTDOWN_MIN_ISR_WAIT_MS
               value: "80000"
-            - name: ROWLOCK_BROKER_DEFAULT_REPLICATION_FACTOR
-              value: "3"
-            - name: ROWLOCK_BROKER_MIN_INSYNC_REPLICAS
-              value: "2"
             - name: ROWLOCK_DATA_DIR
               value: /var/lib/rowlock/data
             - name: ROWLOCK_DATABASE_START_TIMEOUT

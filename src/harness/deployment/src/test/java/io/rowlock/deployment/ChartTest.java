@@ -175,7 +175,7 @@ class ChartTest {
                 .containsEntry("ROWLOCK_BROKER_LOG_RETENTION_MS", "604800000")
                 .containsEntry("ROWLOCK_BROKER_AUTO_CREATE_TOPICS_ENABLE", "false")
                 .containsEntry("ROWLOCK_BROKER_MIN_INSYNC_REPLICAS", "3")
-                .containsEntry("ROWLOCK_BROKER_DEFAULT_REPLICATION_FACTOR", "3")
+                .doesNotContainKey("ROWLOCK_BROKER_DEFAULT_REPLICATION_FACTOR")
                 .containsEntry("JDK_JAVA_OPTIONS", "-Xmx300m")
                 .containsEntry(
                         "QUARKUS_DATASOURCE_JDBC_URL",

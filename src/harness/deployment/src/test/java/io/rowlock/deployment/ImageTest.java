@@ -250,9 +250,7 @@ class ImageTest {
                 Map.entry("QUARKUS_DATASOURCE_JDBC_URL", postgres.url()),
                 Map.entry("QUARKUS_DATASOURCE_USERNAME", postgres.user()),
                 Map.entry("QUARKUS_DATASOURCE_PASSWORD", postgres.password()),
-                Map.entry("ROWLOCK_DATABASE_START_TIMEOUT", "2m"),
-                Map.entry("ROWLOCK_BROKER_DEFAULT_REPLICATION_FACTOR", "3"),
-                Map.entry("ROWLOCK_BROKER_MIN_INSYNC_REPLICAS", "2"));
+                Map.entry("ROWLOCK_DATABASE_START_TIMEOUT", "2m"));
         return Stream.concat(
                         Stream.of("--network=host"),
                         environment.entrySet().stream()
