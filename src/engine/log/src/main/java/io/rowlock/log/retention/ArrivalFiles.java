@@ -26,7 +26,7 @@ public record ArrivalFiles(Disk disk, Path directory) {
         ArrivalTimes durable = read(LogFiles.ARRIVALS);
         ArrivalTimes unsynced = read(LogFiles.UNSYNCED_ARRIVALS);
         if (durable != null) {
-            ArrivalTimes times = unsynced == null ? durable : durable.plus(unsynced, 0, Long.MAX_VALUE);
+            ArrivalTimes times = unsynced == null ? durable : durable.max(unsynced);
             return new Loaded(times, times.equals(durable));
         }
         if (unsynced != null && !unsynced.isEmpty()) {

@@ -2,6 +2,7 @@ package io.rowlock.log.retention;
 
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.stream.LongStream;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
@@ -86,6 +87,17 @@ public final class ArrivalTimes {
             if (start < until) {
                 result = result.plus(start, other.times[i]);
             }
+        }
+        return result;
+    }
+
+    /** Returns the later of both times for each offset. */
+    ArrivalTimes max(ArrivalTimes other) {
+        ArrivalTimes result = NONE;
+        for (long start : LongStream.concat(Arrays.stream(starts), Arrays.stream(other.starts))
+                .sorted()
+                .toArray()) {
+            result = result.plus(start, Math.max(of(start), other.of(start)));
         }
         return result;
     }

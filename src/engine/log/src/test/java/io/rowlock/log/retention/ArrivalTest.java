@@ -73,6 +73,21 @@ class ArrivalTest {
     }
 
     @Test
+    void aFollowerThatIsKilledAfterItsTruncationKeepsTheArrivalOfItsNewRecords() throws IOException {
+        append(clock.wallMillis());
+        append(OLD);
+        log.close(true);
+        log = open(DIRECTORY);
+        log.truncateFullyAndStartAt(0);
+        ByteBuf fetched = batch(OLD);
+        new RecordBatch(fetched).setPartitionLeaderEpoch(1);
+        log.appendAsFollower(fetched, ArrivalTimes.NONE.plus(0, clock.wallMillis() - DAY.toMillis()));
+        log.close(false);
+        log = open(DIRECTORY);
+        assertExpiresAfter(Duration.ofDays(6));
+    }
+
+    @Test
     void aSyncMakesTheArrivalSurviveAPowerLoss() throws IOException {
         append(OLD);
         SyncRequest sync = Objects.requireNonNull(log.durability().captureSync());
