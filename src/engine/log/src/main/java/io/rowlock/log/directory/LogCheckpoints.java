@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 
 /** The 4 offset checkpoints of a data directory, and the operations that span several of them. Not thread-safe. */
 record LogCheckpoints(
@@ -77,6 +78,11 @@ record LogCheckpoints(
     void raiseLogStart(TopicPartition partition, long offset) throws IOException {
         logStarts.raise(partition, offset);
         logStarts.write();
+    }
+
+    /** See {@link OffsetCheckpoint#assign}. */
+    void assign(TopicPartition partition, UUID topicId) {
+        all().forEach(checkpoint -> checkpoint.assign(partition, topicId));
     }
 
     /** Removes a partition. The files are updated by {@link #writeIfRemoved} at the latest. */

@@ -260,6 +260,10 @@ public final class LogDirectory implements AutoCloseable {
         caseConflicts.claim(partition);
         journal.release(directories.path(partition));
         separateFromFormerLog(partition, topicId);
+        UUID onDisk = topicIdOnDisk(partition);
+        if (onDisk == null || onDisk.equals(topicId)) {
+            registry.assign(partition, topicId);
+        }
         LogOpenContext context = registry.beforeOpen(partition, unsyncedAtStart.contains(topicId), journal);
         Path directory = directories.path(partition);
         PartitionLog log;

@@ -26,6 +26,9 @@ public final class LogRegistry {
     /** The longest checkpoint line: a topic name of 249 characters, 2 numbers, a checksum, 3 spaces and a line feed. */
     private static final int CHECKPOINT_LINE_BYTES = 249 + 10 + 19 + 9 + 4;
 
+    /** The line before it, with the topic id and a checksum. */
+    private static final int TOPIC_ID_LINE_BYTES = 40;
+
     /** More truncations than an open log ever has, so that the counters of different logs never overlap. */
     private static final long TRUNCATIONS_PER_LOG = 1L << 32;
 
@@ -74,6 +77,11 @@ public final class LogRegistry {
         return openings > 0;
     }
 
+    /** Call it before the log is opened, once its directory is known to belong to this topic. It drops other topics' checkpoints. */
+    synchronized void assign(TopicPartition partition, UUID topicId) {
+        checkpoints.assign(partition, topicId);
+    }
+
     synchronized LogOpenContext beforeOpen(TopicPartition partition, boolean acknowledgedUnsynced, Journal journal)
             throws IOException {
         rewriteInventoryIfDue();
@@ -93,6 +101,7 @@ public final class LogRegistry {
         rejectGaps(partition, log);
         synchronized (this) {
             logs.put(partition, log);
+            checkpoints.assign(partition, topicId);
             inventory.put(partition, topicId, log.view().segmentCount());
         }
     }
@@ -103,6 +112,12 @@ public final class LogRegistry {
 
     /** Like {@link #listedTopicId}, but null if a power loss may have dropped a later line, together with that log's own topic id. */
     synchronized @Nullable UUID certainTopicId(TopicPartition partition) {
+        UUID checkpointed = checkpoints.recoveryPoints().get(partition) > 0
+                ? checkpoints.recoveryPoints().topicId(partition)
+                : null;
+        if (checkpointed != null && inventory.topicId(partition) == null) {
+            return checkpointed;
+        }
         return inventory.isComplete() || checkpoints.recoveryPoints().get(partition) > 0
                 ? inventory.topicId(partition)
                 : null;
@@ -159,7 +174,7 @@ public final class LogRegistry {
         });
         checkpoints.write();
         rewriteInventoryIfDue();
-        spare.reserve((long) opened.size() * CHECKPOINT_LINE_BYTES);
+        spare.reserve((long) opened.size() * (CHECKPOINT_LINE_BYTES + TOPIC_ID_LINE_BYTES));
     }
 
     /**

@@ -10,13 +10,16 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
-/** One offset per partition, persisted in a {@link CheckpointFile}. Not thread-safe. */
+/** One offset per partition, with the id of the topic that it belongs to, persisted in a {@link CheckpointFile}. Not thread-safe. */
 final class OffsetCheckpoint {
 
     private final Disk disk;
     private final Path file;
     private final Map<TopicPartition, Long> offsets;
+    private final Map<TopicPartition, UUID> topicIds;
 
     /**
      * The partitions whose line in the file is stale. The file is rewritten before a log of such a name is opened
@@ -27,24 +30,39 @@ final class OffsetCheckpoint {
     /** Whether an offset was lowered here but may still be higher in the file, because the write failed. */
     private boolean loweredUnwritten;
 
-    private OffsetCheckpoint(Disk disk, Path file, Map<TopicPartition, Long> offsets) {
+    private OffsetCheckpoint(Disk disk, Path file, CheckpointFile.Content content) {
         this.disk = disk;
         this.file = file;
-        this.offsets = new HashMap<>(offsets);
+        this.offsets = new HashMap<>(content.offsets());
+        this.topicIds = new HashMap<>(content.topicIds());
     }
 
     /** Throws {@link CorruptLogException} if the file is malformed. */
     static OffsetCheckpoint load(Disk disk, Path file) throws IOException {
-        return new OffsetCheckpoint(disk, file, CheckpointFile.read(disk, file));
+        return new OffsetCheckpoint(disk, file, CheckpointFile.readContent(disk, file));
     }
 
     static OffsetCheckpoint empty(Disk disk, Path file) {
-        return new OffsetCheckpoint(disk, file, Map.of());
+        return new OffsetCheckpoint(disk, file, CheckpointFile.Content.EMPTY);
     }
 
     /** Returns 0 for an unknown partition. */
     long get(TopicPartition partition) {
         return offsets.getOrDefault(partition, 0L);
+    }
+
+    /** Null if the line is from release 1.2.0 or an earlier one, and the log has not been opened since. */
+    @Nullable
+    UUID topicId(TopicPartition partition) {
+        return topicIds.get(partition);
+    }
+
+    /** Gives the partition's offset to this topic, unless it is another topic's. That one is removed. */
+    void assign(TopicPartition partition, UUID topicId) {
+        if (!topicIds.getOrDefault(partition, topicId).equals(topicId)) {
+            remove(partition);
+        }
+        topicIds.put(partition, topicId);
     }
 
     /** The partitions whose offset is above 0. */
@@ -75,7 +93,7 @@ final class OffsetCheckpoint {
         // 0 is the default. Omitting it keeps the file small with thousands of partitions.
         Map<TopicPartition, Long> known = new HashMap<>(offsets);
         known.values().removeIf(offset -> offset == 0);
-        CheckpointFile.write(disk, file, known);
+        CheckpointFile.write(disk, file, new CheckpointFile.Content(known, topicIds));
         removed.clear();
         loweredUnwritten = false;
     }
@@ -96,6 +114,7 @@ final class OffsetCheckpoint {
 
     /** Removes a partition. The file is updated by {@link #writeIfRemoved} at the latest. */
     void remove(TopicPartition partition) {
+        topicIds.remove(partition);
         if (offsets.remove(partition) != null) {
             removed.add(partition);
         }

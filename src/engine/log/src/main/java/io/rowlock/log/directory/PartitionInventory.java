@@ -142,7 +142,8 @@ final class PartitionInventory {
             }
             if (recoveryPoints.get(partition) > explained
                     || (samePageCache && !cleanShutdown && logs.containsKey(partition))) {
-                missing.add(new MissingLog(partition, topicId(partition)));
+                UUID listed = topicId(partition);
+                missing.add(new MissingLog(partition, listed == null ? recoveryPoints.topicId(partition) : listed));
             }
             logs.remove(partition);
             outdated = true;

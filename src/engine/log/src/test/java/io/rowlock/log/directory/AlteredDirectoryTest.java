@@ -26,6 +26,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -114,7 +115,7 @@ class AlteredDirectoryTest {
         run(true);
         disk.deleteIfExists(ROOT.resolve(PartitionInventory.FILE));
         remove("");
-        assertThat(start().missingLogs()).containsExactly(new MissingLog(PARTITION, null));
+        assertThat(start().missingLogs()).containsExactly(MISSING);
     }
 
     @Test
@@ -284,6 +285,40 @@ class AlteredDirectoryTest {
         assertThatThrownBy(() ->
                         start().openLog(PARTITION, new UUID(3, 4), LogConfig.DEFAULT, ProducerStateConfig.DEFAULT))
                 .isInstanceOf(InconsistentTopicIdException.class);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void theCheckpointsOfAFormerTopicDoNotApplyToTheNextOfItsName(boolean hasInventory) throws IOException {
+        run(true);
+        LogDirectory directory = start();
+        open(directory).close(true);
+        directory.registry().raiseLogStarts(List.of(new LogStartUpdate(PARTITION, 12, 0)));
+        Map<Path, byte[]> former = new HashMap<>();
+        for (String name : disk.list(ROOT)) {
+            if (name.endsWith("-checkpoint")) {
+                former.put(ROOT.resolve(name), disk.readAll(ROOT.resolve(name)));
+            }
+        }
+        UUID next = new UUID(3, 4);
+        directory.delete(PARTITION);
+        PartitionLog log = directory.openLog(PARTITION, next, LogConfig.DEFAULT, ProducerStateConfig.DEFAULT);
+        log.stage(Batches.plain(15, 1), 0, AppendOrigin.CLIENT);
+        log.write();
+        log.close(true);
+        for (Map.Entry<Path, byte[]> file : former.entrySet()) {
+            disk.replace(file.getKey(), file.getValue());
+        }
+        if (!hasInventory) {
+            disk.deleteIfExists(ROOT.resolve(PartitionInventory.FILE));
+        }
+
+        directory = start();
+        log = directory.openLog(PARTITION, next, LogConfig.DEFAULT, ProducerStateConfig.DEFAULT);
+
+        assertThat(log.view().logStartOffset()).isZero();
+        assertThat(log.view().logEndOffset()).isEqualTo(15);
+        assertThat(directory.registry().highWatermark(PARTITION)).isZero();
     }
 
     @Test

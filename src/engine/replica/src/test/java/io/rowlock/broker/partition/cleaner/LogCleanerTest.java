@@ -140,7 +140,7 @@ class LogCleanerTest {
         round();
         Map<Long, String> left = read(partition);
         assertThat(left.keySet()).hasSizeLessThan(12).contains(36L, 37L, 38L, 39L);
-        assertThat(cleaned()).startsWith("0\n1\nt 0 ");
+        assertThat(cleaned()).contains("\nt 0 ");
         assertThat(files(".deleted")).as("the old files, for a while").isPositive();
         node.pass(Duration.ofMinutes(2));
         node.clean();
@@ -408,12 +408,12 @@ class LogCleanerTest {
         write(node.assign(TOPIC), 10);
         write(node.assign(OTHER), 10);
         round();
-        assertThat(cleaned()).as("the other one").startsWith("0\n1\n");
+        assertThat(cleaned()).as("the other one").startsWith("0\n2\n");
         round();
-        assertThat(cleaned()).as("still the other one").startsWith("0\n1\n");
+        assertThat(cleaned()).as("still the other one").startsWith("0\n2\n");
         node.cleaner().settingsChanged();
         round();
-        assertThat(cleaned()).as("with other settings it is tried again").startsWith("0\n2\n");
+        assertThat(cleaned()).as("with other settings it is tried again").startsWith("0\n4\n");
         CompletionStage<Void> closed = node.partitions().close(7);
         node.owner.runAll();
         while (!node.syncs.isEmpty()) {
