@@ -220,6 +220,14 @@ class TopicRestoreScenariosTest {
                 response -> response.responses().get(0).partitions().get(0).errorCode() != 0);
         site.advance(70);
         assertThat(site.problems()).singleElement().asString().contains("bucket-failing");
+        site.node.kill();
+        site.restart();
+        site.advance(5);
+        assertThat(site.problems())
+                .as("after a restart")
+                .singleElement()
+                .asString()
+                .contains("bucket-failing");
 
         for (String chunk : copies) {
             flipABit(chunk);

@@ -73,8 +73,11 @@ public final class BucketLogs implements RemoteLogs {
         this.uploads = uploads;
         this.cache =
                 new BlockCache(environment, dataDirectory, node.config().sizes().cache());
-        this.reads =
-                new EvictedReads(node, cache, id -> manifests.last().listing(id).index());
+        this.reads = new EvictedReads(
+                node,
+                cache,
+                new DamagedReadsFile(environment.disk(), dataDirectory),
+                id -> manifests.last().listing(id).index());
     }
 
     public void start() {

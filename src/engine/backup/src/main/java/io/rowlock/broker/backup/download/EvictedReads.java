@@ -2,6 +2,7 @@ package io.rowlock.broker.backup.download;
 
 import io.rowlock.broker.alert.AlertKind;
 import io.rowlock.broker.alert.AlertSink;
+import io.rowlock.broker.backup.download.DamagedReadsFile.Damage;
 import io.rowlock.broker.backup.format.DamagedObjectException;
 import io.rowlock.broker.backup.format.PartitionIndex;
 import io.rowlock.broker.backup.state.BucketContext;
@@ -22,6 +23,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** Serves evicted records from the {@link BlockCache}, and fills it in the background. Thread-safe. */
 final class EvictedReads {
@@ -38,21 +40,28 @@ final class EvictedReads {
 
     private record Position(PartitionId partition, long offset) {}
 
-    private record Damage(long offset, String message) {}
-
     private final BucketContext node;
     private final BlockCache cache;
     private final Function<PartitionId, PartitionIndex> indexes;
     private final BlockLoader loader;
+    private final DamagedReadsFile file;
     private final OutageLogger outage;
     private volatile long failedAtNanos;
+
+    /** The content of the file, or null until it is read. Guarded by the file. */
+    private @Nullable Map<PartitionId, Damage> saved;
 
     // Guarded by this object's lock.
     private final Map<PartitionId, Map<Long, CompletionStage<Void>>> downloads = new HashMap<>();
     private final Set<Position> failed = new HashSet<>();
     private final Map<PartitionId, Damage> damaged = new LinkedHashMap<>();
 
-    EvictedReads(BucketContext node, BlockCache cache, Function<PartitionId, PartitionIndex> indexes) {
+    EvictedReads(
+            BucketContext node,
+            BlockCache cache,
+            DamagedReadsFile file,
+            Function<PartitionId, PartitionIndex> indexes) {
+        this.file = file;
         this.indexes = indexes;
         this.node = node;
         this.cache = cache;
@@ -62,24 +71,54 @@ final class EvictedReads {
 
     /** Frees what idle readers have left, from now on. */
     void start() {
-        node.run(node.config().pools().downloads(), () -> {
+        upkeep(() -> {
                     cache.prepare();
                     cache.dropIdle();
                     synchronized (this) {
                         failed.clear();
                         retryDamaged();
                     }
+                    saveDamaged();
+                })
+                .thenCompose(done -> node.pause(UPKEEP_INTERVAL))
+                .thenRun(this::start);
+    }
+
+    private interface DiskWork {
+        void run() throws IOException;
+    }
+
+    /** Logs a failure, because the next upkeep repeats the work. */
+    private CompletionStage<Boolean> upkeep(DiskWork work) {
+        return node.run(node.config().pools().downloads(), () -> {
+                    work.run();
                     return true;
                 })
                 .exceptionally(failure -> {
                     LOG.log(
                             System.Logger.Level.WARNING,
-                            "Cannot clean up the cache of evicted records: {0}",
+                            "Cannot maintain the cache of evicted records: {0}",
                             OutageLogger.reason(failure));
                     return false;
-                })
-                .thenCompose(done -> node.pause(UPKEEP_INTERVAL))
-                .thenRun(this::start);
+                });
+    }
+
+    /** Keeps the damage across a restart. The first call adds what an earlier process has found. Blocks on the disk. */
+    private void saveDamaged() throws IOException {
+        synchronized (file) {
+            Map<PartitionId, Damage> earlier = saved == null ? file.read() : Map.of();
+            Map<PartitionId, Damage> before = saved == null ? earlier : saved;
+            Map<PartitionId, Damage> now;
+            synchronized (this) {
+                earlier.forEach(damaged::putIfAbsent);
+                now = new LinkedHashMap<>(damaged);
+            }
+            saved = before;
+            if (!now.equals(before)) {
+                file.write(now);
+                saved = now;
+            }
+        }
     }
 
     /** A damaged object stays a problem until it is repaired or trimmed, although its readers have given up. */
@@ -166,6 +205,9 @@ final class EvictedReads {
                             damaged.putIfAbsent(partition, new Damage(offset, String.valueOf(outage.current())));
                         }
                         failedAtNanos = node.clock().monotonicNanos();
+                    }
+                    if (Stages.cause(failure) instanceof DamagedObjectException) {
+                        upkeep(this::saveDamaged);
                     }
                     return node.pause(FAILURE_DELAY).thenApply(over -> false);
                 })

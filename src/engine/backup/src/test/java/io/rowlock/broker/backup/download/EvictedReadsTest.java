@@ -68,6 +68,7 @@ class EvictedReadsTest {
         EvictedReads reads = new EvictedReads(
                 node,
                 new BlockCache(new LogEnvironment(new SimDisk(1), clock, new SimRandom(1)), Path.of("/data"), 1 << 20),
+                new DamagedReadsFile(new SimDisk(1), Path.of("/data")),
                 any -> PartitionIndex.EMPTY);
         int waits = 0;
         for (long offset = 0; offset < CHUNKS; ) {
