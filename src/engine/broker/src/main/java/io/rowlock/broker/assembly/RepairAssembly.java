@@ -9,7 +9,9 @@ import io.rowlock.broker.repair.RepairContext;
 import io.rowlock.broker.repair.RepairReadService;
 import io.rowlock.broker.repair.ReplicaRepairs;
 import io.rowlock.broker.repair.Scrubber;
+import io.rowlock.broker.repair.SkippedSegmentLosses;
 import io.rowlock.log.directory.LogDirectory;
+import io.rowlock.log.directory.SkippedSegments;
 import io.rowlock.protocol.ApiKey;
 import io.rowlock.protocol.acl.AclOperation;
 import io.rowlock.protocol.message.DropDamagedRequest;
@@ -22,6 +24,7 @@ public final class RepairAssembly implements FeatureAssembly {
     private final BrokerContext node;
     private final ReplicaRepairs repairs;
     private final Scrubber scrubber;
+    private final SkippedSegmentLosses skipped;
 
     public RepairAssembly(BrokerContext node, LogDirectory directory) {
         this.node = node;
@@ -36,6 +39,7 @@ public final class RepairAssembly implements FeatureAssembly {
                 node.scheduler());
         this.repairs = new ReplicaRepairs(context);
         this.scrubber = new Scrubber(context, node.partitions(), node.settings(), directory.disk(), directory.root());
+        this.skipped = new SkippedSegmentLosses(context, new SkippedSegments(directory.disk(), directory.root()));
         node.partitionServices().damage().subscribe(repairs);
         node.peers()
                 .serve(
@@ -45,6 +49,7 @@ public final class RepairAssembly implements FeatureAssembly {
 
     public void start() {
         scrubber.start();
+        skipped.start();
     }
 
     @Override
@@ -110,5 +115,6 @@ public final class RepairAssembly implements FeatureAssembly {
     public void stop() {
         repairs.stop();
         scrubber.stop();
+        skipped.stop();
     }
 }

@@ -39,6 +39,8 @@ public record Finding(
         DELETE_OFFSET_INDEX,
         /** The log can end before the finding's position. */
         TRUNCATE,
+        /** An empty, damaged segment can take the place of missing ones, so that the node repairs them or drops only those. */
+        FILL_GAP,
         /** The log can begin with its first segment, or be emptied. */
         SKIP_FIRST_SEGMENTS
     }
@@ -52,6 +54,7 @@ public record Finding(
             case NONE -> null;
             case DELETE_FILE, DELETE_OFFSET_INDEX ->
                 "repeat this command with --repair, and the next start rebuilds the file";
+            case FILL_GAP -> "restore the files, or repeat this command with --repair, which keeps the later records";
             case TRUNCATE, SKIP_FIRST_SEGMENTS ->
                 "start the node, which copies the records from another replica or the bucket."
                         + " If the replica stays offline, restore the files or use --repair --truncate. See "

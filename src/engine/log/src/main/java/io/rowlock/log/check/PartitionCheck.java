@@ -30,6 +30,8 @@ final class PartitionCheck {
     private final long checkpointedStart;
     private final List<Finding> findings = new ArrayList<>();
     private boolean swapping;
+    private long lastSnapshot = -1;
+    private List<Long> marked = List.of();
     private int snapshots;
     private int producers;
 
@@ -68,6 +70,7 @@ final class PartitionCheck {
                 bases.add(base);
             }
         }
+        marked = LogFiles.markedAsDamaged(names);
         UUID topicId = topicId();
         LogFormats.Epochs epochs = epochs(!bases.isEmpty());
         names.stream().sorted().forEach(name -> checkFile(name, bases));
@@ -110,7 +113,7 @@ final class PartitionCheck {
                     "the segments below offset " + first + " are missing",
                     Remedy.SKIP_FIRST_SEGMENTS));
         }
-        checkGaps(results);
+        checkGaps(results, epochs != null && epochs.count() > 0);
         checkEndOffset(segments, end);
         return new PartitionReport(
                 partition,
@@ -128,7 +131,7 @@ final class PartitionCheck {
     }
 
     /** A damaged segment has no reliable end, and an interrupted compaction may have deleted segments. */
-    private void checkGaps(List<SegmentCheck.Result> results) {
+    private void checkGaps(List<SegmentCheck.Result> results, boolean hasEpochs) {
         for (int i = 0; i < results.size() - 1 && !swapping; i++) {
             SegmentReport segment = results.get(i).report();
             long end = segment.endOffset();
@@ -141,10 +144,16 @@ final class PartitionCheck {
                             .anyMatch(found -> found.file().equals(file))) {
                 continue;
             }
+            // A start needs the leader epochs, and the producer state after the gap.
+            boolean fillable = hasEpochs && lastSnapshot >= next && (i > 0 || segment.bytes() > 0);
+            if (fillable && segment.bytes() == 0 && marked.contains(segment.baseOffset())) {
+                continue;
+            }
             String problem = "offsets " + end + " to " + (next - 1) + " are missing between this segment and the next";
             findings.add(
                     end < syncedOffset()
-                            ? Finding.damage(file, segment.bytes(), end, problem, Remedy.TRUNCATE)
+                            ? Finding.damage(
+                                    file, segment.bytes(), end, problem, fillable ? Remedy.FILL_GAP : Remedy.TRUNCATE)
                             : Finding.note(
                                     file, segment.bytes(), end, problem + "; the next start truncates the log here"));
         }
@@ -265,6 +274,7 @@ final class PartitionCheck {
             int found = LogFormats.producersIn(disk.readAll(file));
             if (found >= 0) {
                 snapshots++;
+                lastSnapshot = offset;
                 // In order of their names, so that the newest comes last.
                 producers = found;
             } else if (offset < syncedOffset()) {

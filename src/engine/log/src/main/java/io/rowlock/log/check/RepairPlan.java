@@ -6,6 +6,7 @@ import io.rowlock.log.directory.StoppedDirectory;
 import io.rowlock.log.file.LogFiles;
 import io.rowlock.log.journal.JournalDirectory;
 import io.rowlock.log.recovery.LogRecovery;
+import io.rowlock.log.recovery.SegmentGaps;
 import io.rowlock.ports.Disk;
 import io.rowlock.ports.DiskFile;
 import java.io.IOException;
@@ -70,7 +71,8 @@ final class RepairPlan {
     }
 
     private void plan(PartitionReport log, Set<Loss> accepted) throws IOException {
-        List<Finding> damage = log.findings().stream().filter(Finding::isDamage).toList();
+        List<Finding> damage = new ArrayList<>(
+                log.findings().stream().filter(Finding::isDamage).toList());
         Finding cut = damage.stream()
                 .filter(found -> found.remedy() == Remedy.TRUNCATE)
                 .min(Comparator.comparingLong(RepairPlan::baseOffset).thenComparingLong(Finding::position))
@@ -83,6 +85,12 @@ final class RepairPlan {
                 && baseOffset(cut) == segments.get(0).baseOffset();
         boolean lacksFirst =
                 hasPlaceholder || damage.stream().anyMatch(found -> found.remedy() == Remedy.SKIP_FIRST_SEGMENTS);
+        for (Finding gap : List.copyOf(damage)) {
+            if (gap.remedy() == Remedy.FILL_GAP && !lacksFirst && (cut == null || gap.offset() < baseOffset(cut))) {
+                damage.remove(gap);
+                fillGap(log, gap.offset());
+            }
+        }
         if (!lacksFirst && cut == null) {
             deleteDerivedFiles(damage);
         } else if (accepted.contains(Loss.TRANSACTION_CHECKSUMS)) {
@@ -90,7 +98,7 @@ final class RepairPlan {
         } else if (lacksFirst && accepted.contains(Loss.FIRST_SEGMENTS)) {
             skipTo(log, segments.get(hasPlaceholder ? 1 : 0).baseOffset());
             damage.stream()
-                    .filter(found -> found.remedy() == Remedy.TRUNCATE
+                    .filter(found -> (found.remedy() == Remedy.TRUNCATE || found.remedy() == Remedy.FILL_GAP)
                             && baseOffset(found)
                                     >= segments.get(hasPlaceholder ? 1 : 0).baseOffset())
                     .forEach(remaining::add);
@@ -148,6 +156,18 @@ final class RepairPlan {
                 }));
     }
 
+    private void fillGap(PartitionReport log, long offset) {
+        Path files = log.directory();
+        steps.add(new Step(
+                "Mark the missing records of " + log.partition() + " from offset " + offset
+                        + " for a repair. The node copies them from another replica or the bucket. The later records stay.",
+                () -> {
+                    disk.deleteIfExists(LogFiles.index(files, offset));
+                    disk.deleteIfExists(LogFiles.timeIndex(files, offset));
+                    SegmentGaps.createPlaceholder(disk, files, offset);
+                }));
+    }
+
     private void skipTo(PartitionReport log, long offset) {
         steps.add(new Step(
                 "Give up the records of " + log.partition() + " below offset " + offset
@@ -155,6 +175,7 @@ final class RepairPlan {
                 () -> {
                     directory.beforeShortening(log.partition());
                     directory.resetRecoveryPoint(log.partition());
+                    directory.beforeSkipping(log.partition(), offset);
                     directory.raiseLogStart(log.partition(), offset);
                     for (SegmentReport segment : log.segments()) {
                         if (segment.baseOffset() < offset) {

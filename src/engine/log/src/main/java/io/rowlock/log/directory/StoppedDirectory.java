@@ -22,6 +22,11 @@ public record StoppedDirectory(LogEnvironment environment, Path root) {
         LogCheckpoints.load(environment.disk(), root).lower(Map.of(partition, 0L), Map.of());
     }
 
+    /** Call before a log gives up its records below the offset, so that the next start reports their loss. */
+    public void beforeSkipping(TopicPartition partition, long offset) throws IOException {
+        new SkippedSegments(environment.disk(), root).add(partition, offset);
+    }
+
     public void raiseLogStart(TopicPartition partition, long offset) throws IOException {
         LogCheckpoints.load(environment.disk(), root).raiseLogStart(partition, offset);
     }

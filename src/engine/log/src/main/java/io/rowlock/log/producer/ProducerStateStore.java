@@ -173,9 +173,7 @@ public final class ProducerStateStore {
                 i < view.segmentCount() && Math.max(from, view.segmentBaseOffset(i)) < until;
                 i++) {
             long base = view.segmentBaseOffset(i);
-            if (i == 0
-                    && view.segmentSizeInBytes(i) == 0
-                    && disk.exists(LogFiles.file(directory, base, LogFiles.DAMAGED))) {
+            if (view.segmentSizeInBytes(i) == 0 && disk.exists(LogFiles.file(directory, base, LogFiles.DAMAGED))) {
                 // The missing records may belong to an open or aborted transaction, which would then look committed.
                 throw new IOException(
                         "the segments below offset " + view.segmentEndOffset(i) + " are missing from " + directory

@@ -161,10 +161,7 @@ public final class LogRecovery {
             throw new IOException("the segments below offset " + bases.get(0) + " are missing from " + directory + ": "
                     + SegmentGaps.FIRST_SEGMENTS_REMEDY);
         }
-        for (String suffix : List.of(LogFiles.DAMAGED, LogFiles.LOG)) {
-            disk.openOrCreate(LogFiles.file(directory, base, suffix)).close();
-            disk.syncDirectory(directory);
-        }
+        SegmentGaps.createPlaceholder(disk, directory, base);
         bases.add(0, base);
         damaged = LogFiles.markedAsDamaged(disk.list(directory));
     }

@@ -53,6 +53,14 @@ public final class SegmentGaps {
         }
     }
 
+    /** Durably puts an empty segment in the place of missing ones, and marks it for a repair. Without the mark, it would be another gap. */
+    public static void createPlaceholder(Disk disk, Path directory, long base) throws IOException {
+        for (String suffix : List.of(LogFiles.DAMAGED, LogFiles.LOG)) {
+            disk.openOrCreate(LogFiles.file(directory, base, suffix)).close();
+            disk.syncDirectory(directory);
+        }
+    }
+
     /** Whether the appender may leave a hole between these offsets, because one segment's relative offsets cannot span it. */
     public static boolean fitsHole(long from, long to) {
         return to - from > HOLE_WIDTH_MIN;

@@ -171,8 +171,19 @@ class RepairCommandTest {
     }
 
     @Test
-    void truncatesAtMissingSegments() throws IOException {
+    void keepsTheRecordsAfterMissingSegments() throws IOException {
         LogRecovery.deleteSegment(disk, FILES, 10);
+
+        for (int run = 0; run < 2; run++) {
+            assertThat(repair(() -> {}, Loss.LOG_END)).isZero();
+            assertThat(start()).isEqualTo("0 to 23");
+        }
+    }
+
+    @Test
+    void truncatesAtMissingSegmentsThatNoRepairCouldVerify() throws IOException {
+        LogRecovery.deleteSegment(disk, FILES, 10);
+        disk.deleteIfExists(FILES.resolve(LogFiles.EPOCHS));
 
         assertThat(repair(() -> {}, Loss.LOG_END)).isZero();
 

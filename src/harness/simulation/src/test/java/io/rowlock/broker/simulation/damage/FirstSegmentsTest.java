@@ -2,24 +2,36 @@ package io.rowlock.broker.simulation.damage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rowlock.broker.simulation.SimBrokerProcess;
 import io.rowlock.broker.simulation.SimNode;
 import io.rowlock.broker.simulation.SimSite;
+import io.rowlock.log.LogEnvironment;
+import io.rowlock.log.check.CheckCommand;
+import io.rowlock.log.check.RepairCommand;
+import io.rowlock.log.directory.SkippedSegments;
+import io.rowlock.log.file.LogFiles;
 import io.rowlock.protocol.message.DeleteRecordsResponse;
 import io.rowlock.protocol.message.DropDamagedRequest;
 import io.rowlock.protocol.message.DropDamagedResponse;
 import io.rowlock.protocol.record.CompressionType;
 import io.rowlock.protocol.record.RecordBatchBuilder;
 import io.rowlock.testkit.tier.SafetyTier;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Somebody deletes the oldest files of a stopped node, as a cleanup script does. */
+/** Somebody deletes old files of a stopped node, as a cleanup script does. */
 @SafetyTier
 class FirstSegmentsTest extends DamageScenarios {
     private final SimNode one = cluster.node(1);
@@ -71,6 +83,69 @@ class FirstSegmentsTest extends DamageScenarios {
 
         assertAllStartAt(logStart);
         assertThat(keys(cluster.batches(0, log(one)))).hasSize(75).isEqualTo(records);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aRepairKeepsTheRecordsAfterAMissingMiddleSegment(boolean hasCopy) throws IOException {
+        start(PLAIN);
+        write(70);
+        advance(65);
+        long from = log(one).latestView().segmentBaseOffset(1);
+        long until = log(one).latestView().segmentBaseOffset(2);
+        List<SimNode> damaged = hasCopy ? List.of(one) : cluster.nodes;
+        for (SimNode node : damaged) {
+            Path directory = log(node).repair().directory();
+            node.kill();
+            node.disk().deleteIfExists(LogFiles.log(directory, from));
+            repair(node, RepairCommand.Loss.LOG_END);
+        }
+        damaged.forEach(SimNode::start);
+        advance(20);
+
+        List<String> expected = new ArrayList<>(written);
+        if (!hasCopy) {
+            for (SimNode node : damaged) {
+                call(
+                        node,
+                        new DropDamagedRequest()
+                                .setTopic("topic")
+                                .setFirstOffset(from)
+                                .setLastOffset(until - 1),
+                        DropDamagedResponse.class);
+            }
+            expected.subList((int) from, (int) until).clear();
+        }
+        awaitRepairs();
+        assertThat(keys(cluster.batches(0, log(one)))).isEqualTo(expected);
+        assertThat(problems()).hasSize(hasCopy ? 0 : 1).allMatch(each -> each.contains("data-loss"));
+    }
+
+    @Test
+    void skippingThemIsAListedLoss() throws IOException {
+        start(PLAIN);
+        write(70);
+        advance(65);
+        long kept = deleteTwoSegments(one);
+        repair(one, RepairCommand.Loss.FIRST_SEGMENTS);
+        one.start();
+        advance(10);
+
+        assertThat(problems()).singleElement().asString().contains("data-loss", "topic-0 below offset " + kept);
+        assertThat(new SkippedSegments(one.disk(), SimBrokerProcess.DATA).read())
+                .isEmpty();
+    }
+
+    private void repair(SimNode node, RepairCommand.Loss accepted) {
+        ByteArrayOutputStream printed = new ByteArrayOutputStream();
+        PrintStream out = new PrintStream(printed, true, StandardCharsets.UTF_8);
+        int exit = new RepairCommand(new LogEnvironment(node.disk(), world.clock, random), Runnable::run, out, out)
+                .run(
+                        SimBrokerProcess.DATA,
+                        new CheckCommand.Options("topic", 0, false, false),
+                        Set.of(accepted),
+                        () -> {});
+        assertThat(exit).as(printed.toString(StandardCharsets.UTF_8)).isZero();
     }
 
     @Test
