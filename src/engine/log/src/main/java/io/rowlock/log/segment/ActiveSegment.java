@@ -153,7 +153,7 @@ public final class ActiveSegment {
     }
 
     /**
-     * Whether the batch must go to a new segment, by Kafka's rules. Late records count with their arrival. A steady flow of them with one old
+     * Whether the batch must go to a new segment, by Kafka's rules. Late records count with their arrival too. A steady flow of them with one old
      * timestamp would otherwise never end the segment, and keep its first records from expiring.
      */
     public boolean shouldRoll(
@@ -164,9 +164,11 @@ public final class ActiveSegment {
         if (size == 0) {
             return false;
         }
+        long byTimestamp = firstTimestamp >= 0 && batch.maxTimestamp() >= 0
+                ? batch.maxTimestamp() - firstTimestamp
+                : nowMillis - createdMillis;
         long first = Math.max(firstTimestamp, arrivals.of(baseOffset));
-        long last = Math.max(batch.maxTimestamp(), arrivals.latest());
-        long waited = first >= 0 && last >= 0 ? last - first : nowMillis - createdMillis;
+        long waited = first < 0 ? byTimestamp : Math.max(byTimestamp, arrivals.latest() - first);
         return batch.sizeInBytes() > config.segmentBytes() - size
                 || waited > config.segmentMillis() - jitterMillis
                 || aborted.sizeInBytes() > config.indexMaxBytes()

@@ -150,11 +150,8 @@ class ArrivalTest {
     }
 
     @Test
-    void segmentsRollByArrival() throws IOException {
-        for (int year = 0; year < 10; year++) {
-            append(OLD - Duration.ofDays(365L * (10 - year)).toMillis());
-        }
-        assertThat(log.view().segmentCount()).isOne();
+    void recordsWithOneOldTimestampRollTheirSegmentByArrival() throws IOException {
+        append(OLD);
         for (int day = 0; day < 8; day++) {
             clock.advance(DAY);
             append(OLD);

@@ -158,11 +158,11 @@ class RetentionTest {
         Arrays.setAll(records, i -> RawBatches.record(i == 0 ? old : now));
         produce(partition, RawBatches.plain(RawBatches.record(old)));
         try (Admin admin = Clients.admin(server)) {
-            Wait.until("the old record is deleted", () -> earliest(admin, partition) == 1);
+            delete(admin, partition, 1);
             ByteBuffer batch = RawBatches.of(Compression.of(codec).build(), records);
             produce(partition, RawBatches.sealed(batch.putLong(RawBatches.MAX_TIMESTAMP, claimsFirst ? old : -1)));
             // The second deletion in another topic proves that a whole retention check came after the batch.
-            TopicPartition witness = topic("witness", Map.of());
+            TopicPartition witness = topic("witness", Map.of("retention.ms", "1"));
             for (long end : List.of(1L, 2L)) {
                 produce(witness, RawBatches.plain(RawBatches.record(old)));
                 Wait.until("a retention check ran", () -> earliest(admin, witness) == end);
