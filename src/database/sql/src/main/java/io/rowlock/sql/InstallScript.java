@@ -25,7 +25,8 @@ public final class InstallScript {
 
     private static final String PREREQUISITES = "functions/prerequisites";
     private static final String SHARED_COMMENTS = "comments/shared-views";
-    private static final List<String> TABLES = List.of("tables/tables-1", "tables/tables-2", "tables/tables-3");
+    private static final List<String> TABLES =
+            List.of("tables/tables-1", "tables/tables-2", "tables/tables-3", "tables/tables-4");
 
     /** The cluster's database has these too. */
     private static final List<String> SHARED_FUNCTIONS = List.of(
@@ -36,6 +37,7 @@ public final class InstallScript {
             "schedule",
             "schedule-relay",
             "sink",
+            "table-guard",
             "table-checks",
             "table",
             "table-writes",
@@ -66,6 +68,7 @@ public final class InstallScript {
                 part(PREREQUISITES),
                 tables,
                 sharedFunctions(),
+                part("functions/roles"),
                 part("functions/position"),
                 part("functions/copy"),
                 part(SHARED_COMMENTS),

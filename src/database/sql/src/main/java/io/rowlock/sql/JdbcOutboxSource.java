@@ -57,9 +57,12 @@ public final class JdbcOutboxSource implements OutboxSource {
     private static final String READ_FROM = OutboxRows.selectLeading(
             "SELECT *, ordinality AS n FROM rowlock.outbox_read_from(" + LANE_STARTS + ", ?, ?) WITH ORDINALITY");
     private static final String POLL = "SELECT has_rows, next_due_ms, has_sinks, '' FROM rowlock.outbox_poll(?, ?)";
-    private static final String POLL_FROM =
-            "SELECT has_rows, next_due_ms, ? OR EXISTS (SELECT FROM rowlock.sink WHERE active), pg_catalog.left(next_cursor, 1000000) FROM rowlock.outbox_poll_from("
-                    + CURSOR + ", ?, ?)";
+    private static final String POLL_RESULT =
+            "SELECT has_rows, next_due_ms, ? OR EXISTS (SELECT FROM rowlock.sink WHERE active), pg_catalog.left(next_cursor, 1000000) FROM ";
+    private static final String POLL_FROM = POLL_RESULT + "rowlock.outbox_poll_from(" + CURSOR + ", ?, ?)";
+    private static final String POLL_READ = POLL_RESULT + "rowlock.outbox_poll_read(" + CURSOR + ", ?, ?, ?, ?)";
+    private static final String CLAIM =
+            "SELECT rowlock.outbox_claim(?, ?, ?, ?) FROM pg_catalog.set_config('rowlock.has_no_predecessor', ?::text, true)";
     private static final String CHANGES = "?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?";
     private static final String WRITE = "SELECT '(0,1)'::text WHERE rowlock.outbox_write(" + CHANGES + ")";
     private static final String APPLY = "SELECT place FROM rowlock.outbox_apply(" + CHANGES
@@ -103,6 +106,10 @@ public final class JdbcOutboxSource implements OutboxSource {
     private boolean canPoll;
 
     private boolean hasCursor;
+
+    /** Whether the script is later than that of 1.2.0. */
+    private boolean awaitsIntakes;
+
     private LiveRows live = new LiveRows();
     private int backlogs;
 
@@ -129,6 +136,13 @@ public final class JdbcOutboxSource implements OutboxSource {
 
     @Override
     public CompletionStage<Boolean> claim(String clusterId, int nodeId, long token, Duration lease) {
+        return claim(clusterId, nodeId, token, lease, true);
+    }
+
+    @Override
+    public CompletionStage<Boolean> claim(
+            String clusterId, int nodeId, long token, Duration lease, boolean mayHavePredecessor) {
+        awaitsIntakes = false;
         live = new LiveRows();
         parked.onClaim();
         canPoll = false;
@@ -137,12 +151,13 @@ public final class JdbcOutboxSource implements OutboxSource {
             connections.setListening(connection, false);
             return query(
                             connection,
-                            "SELECT rowlock.outbox_claim(?, ?, ?, ?)",
+                            CLAIM,
                             row -> row.getBoolean(1),
                             clusterId,
                             nodeId,
                             token,
-                            lease.toMillis())
+                            lease.toMillis(),
+                            Boolean.toString(!mayHavePredecessor))
                     .get(0);
         });
     }
@@ -186,13 +201,24 @@ public final class JdbcOutboxSource implements OutboxSource {
         if (!canPoll) {
             return CompletableFuture.completedFuture(Poll.UNSUPPORTED);
         }
-        Object[] parameters =
-                hasCursor ? new Object[] {hasSinks, live.cursor, rowsMax, bytesMax} : new Object[] {rowsMax, bytesMax};
+        return hasCursor ? poll(POLL_FROM, hasSinks, live.cursor, rowsMax, bytesMax) : poll(POLL, rowsMax, bytesMax);
+    }
+
+    @Override
+    public CompletionStage<Poll> poll(int rowsMax, int bytesMax, Map<Long, Duration> intakeLags) {
+        if (!awaitsIntakes) {
+            return poll(rowsMax, bytesMax);
+        }
+        long[] ids = intakeLags.keySet().stream().mapToLong(Long::longValue).toArray();
+        long[] lags = intakeLags.values().stream().mapToLong(Duration::toMillis).toArray();
+        return poll(POLL_READ, hasSinks, live.cursor, rowsMax, bytesMax, ids, lags);
+    }
+
+    private CompletionStage<Poll> poll(String sql, Object... parameters) {
         return connections.call(connection -> {
             // This poll covers the earlier notifications.
             connections.setListening(connection, true);
-            return query(connection, hasCursor ? POLL_FROM : POLL, this::onPolled, parameters)
-                    .get(0);
+            return query(connection, sql, this::onPolled, parameters).get(0);
         });
     }
 
@@ -277,6 +303,10 @@ public final class JdbcOutboxSource implements OutboxSource {
         return connections.call(connection -> {
             hasCursor = hasCursor || connections.hasFunction(connection, "outbox_poll_from");
             canPoll = canPoll || hasCursor || connections.hasFunction(connection, "outbox_poll");
+            awaitsIntakes = awaitsIntakes || (hasCursor && connections.hasFunction(connection, "outbox_poll_read"));
+            if (awaitsIntakes && isAttached) {
+                query(connection, "SELECT rowlock.follow_roles()", row -> true);
+            }
             List<PartitionId> lanes = live.lanes();
             Object[] parameters = hasCursor
                     ? new Object[] {COUNT_MAX, withMainQueue(lanes), live.firstIds(lanes), live.cursor, COUNT_MAX}

@@ -15,7 +15,7 @@ BEGIN
     IF cardinality(parked) > 0 THEN
         -- An operator has already discarded the placeholders among the records that a replay reads again.
         missing := ARRAY(SELECT r FROM unnest(parked) AS r WHERE r.reason = 'TOO_LARGE' AND r.k IS NOT NULL
-            AND NOT EXISTS (SELECT FROM rowlock.inbox_replay WHERE sink_id = advanced.id AND partition = r.p AND r.o < end_offset));
+            AND NOT EXISTS (SELECT FROM rowlock.inbox_replay WHERE sink_id = advanced.id AND partition = r.p AND r.o < end_offset AND from_millis >= 0));
         IF cardinality(missing) > 0 THEN
             parked := ARRAY(SELECT r FROM unnest(parked) AS r WHERE (r.p, r.o) NOT IN (SELECT m.p, m.o FROM unnest(missing) AS m));
             records := ARRAY(SELECT r FROM unnest(records || missing) AS r ORDER BY r.p, r.o);
@@ -59,7 +59,7 @@ BEGIN
     records := ARRAY(SELECT r FROM unnest(records) AS r WHERE (
         SELECT r.o >= end_offset OR r.t >= from_millis FROM rowlock.inbox_replay WHERE sink_id = wanted_id AND partition = r.p) IS NOT FALSE);
     DELETE FROM rowlock.inbox_replay AS r USING rowlock.sink_position AS p
-    WHERE r.sink_id = wanted_id AND (p.sink_id, p.partition) = (r.sink_id, r.partition) AND p.next_offset >= least(r.end_offset, p.end_offset);
+    WHERE r.sink_id = wanted_id AND (p.sink_id, p.partition) = (r.sink_id, r.partition) AND p.next_offset >= least(r.end_offset, nullif(p.end_offset, -1));
     RETURN records;
 END
 $$;

@@ -38,6 +38,8 @@ BEGIN
             RAISE EXCEPTION 'User:% needs the operation Read on group "%" and on topic "%"', session_user, box.from_group, box.topic
                 USING ERRCODE = 'insufficient_privilege';
         END IF;
+    ELSE
+        PERFORM rowlock.position_use_group(box.from_group);
     END IF;
     PERFORM pg_advisory_xact_lock(rowlock.position_lock_key(box.from_group, box.topic));
     INSERT INTO rowlock.position_fence VALUES (box.from_group, box.topic) ON CONFLICT DO NOTHING;
@@ -110,6 +112,7 @@ DECLARE
         WHEN 0 > ANY (start_offsets) OR array_ndims(start_offsets) > 1 OR cardinality(start_offsets) > 100000
             THEN 'start_offsets needs NULL or an offset from 0 for each partition, and at most 100000 of them' END;
 BEGIN
+    PERFORM rowlock.check_access();
     PERFORM rowlock.check_topic_name(topic), rowlock.check_topic_name(coalesce(dead_letter_topic, topic));
     IF mistake IS NOT NULL THEN
         RAISE EXCEPTION 'Cannot open inbox %: %', quote_nullable(left(name, 100)), mistake USING ERRCODE = 'invalid_parameter_value';
@@ -179,7 +182,7 @@ BEGIN
         IF force IS NOT TRUE AND EXISTS (SELECT FROM rowlock.inbox_record WHERE sink_id = box.sink_id) THEN
             RAISE EXCEPTION 'Inbox "%" has records, which group "%" would skip', name, box.from_group
                 USING ERRCODE = 'object_not_in_prerequisite_state', HINT = 'Close it and let its workers finish, or pass force => true.';
-        ELSIF force IS NOT TRUE AND EXISTS (SELECT FROM rowlock.inbox_replay WHERE sink_id = box.sink_id) THEN
+        ELSIF force IS NOT TRUE AND EXISTS (SELECT FROM rowlock.inbox_replay WHERE sink_id = box.sink_id AND from_millis >= 0) THEN
             RAISE EXCEPTION 'Inbox "%" is in a replay, so group "%" would also repeat older records', name, box.from_group
                 USING ERRCODE = 'object_not_in_prerequisite_state', HINT = 'Keep it open until it has no lag, or pass force => true.';
         ELSIF force IS NOT TRUE AND to_regclass('rowlock.cluster') IS NOT NULL THEN
@@ -223,15 +226,20 @@ BEGIN
     END IF;
     IF start_time IS NULL THEN
         WITH wanted AS (SELECT n - 1 AS partition, o FROM unnest(start_offsets) WITH ORDINALITY AS s (o, n) WHERE o IS NOT NULL),
-        ended AS (DELETE FROM rowlock.inbox_replay WHERE sink_id = box.sink_id AND partition IN (SELECT partition FROM wanted))
+        -- Without a time, the row leaves out no record. It only tells a second replay how far the inbox had read.
+        noted AS (
+            INSERT INTO rowlock.inbox_replay
+            SELECT box.sink_id, partition, read_topic_id, coalesce(p.next_offset, 0), -9223372036854775808
+            FROM wanted LEFT JOIN (SELECT * FROM rowlock.sink_position WHERE sink_id = box.sink_id) AS p USING (partition)
+            ON CONFLICT (sink_id, partition) DO UPDATE SET from_millis = excluded.from_millis)
         INSERT INTO rowlock.sink_position SELECT box.sink_id, partition, -1, o, -1 FROM wanted
         ON CONFLICT (sink_id, partition) DO UPDATE SET next_offset = excluded.next_offset, leader_epoch = -1;
     ELSE
         WITH former AS (DELETE FROM rowlock.sink_position WHERE sink_id = box.sink_id RETURNING *)
         INSERT INTO rowlock.inbox_replay SELECT sink_id, partition, read_topic_id, next_offset, floor(1000 * extract(epoch FROM start_time)) FROM former
         ON CONFLICT DO NOTHING;
-        -- A running replay still owes the records from its own time on.
-        UPDATE rowlock.inbox_replay SET from_millis = least(from_millis, floor(1000 * extract(epoch FROM start_time))) WHERE sink_id = box.sink_id;
+        -- This replay replaces a running one, whose end it keeps.
+        UPDATE rowlock.inbox_replay SET from_millis = floor(1000 * extract(epoch FROM start_time)) WHERE sink_id = box.sink_id;
     END IF;
     PERFORM rowlock.check_sink_count();
 END

@@ -40,6 +40,9 @@ BEGIN
     IF current_setting('synchronous_commit') = 'off' THEN
         SET LOCAL synchronous_commit = on;
     END IF;
+    IF to_regclass('rowlock.cluster') IS NULL THEN
+        PERFORM rowlock.outbox_check_copy(cluster);
+    END IF;
     PERFORM rowlock.advance_ids((SELECT max(id) FROM rowlock.outbox WHERE lane = ''));
     INSERT INTO rowlock.outbox_origin SELECT true, oid, pg_postmaster_start_time() FROM pg_database WHERE datname = current_database()
     ON CONFLICT (singleton) DO UPDATE SET database_id = excluded.database_id, server_started_at = excluded.server_started_at;

@@ -52,6 +52,9 @@ DECLARE
     encoded_max bigint := CASE WHEN bytes_max IS NULL
         THEN coalesce(nullif(current_setting('rowlock.max_batch_bytes', true), '')::bigint, 1048588) END;
 BEGIN
+    IF has_function_privilege('public', 'rowlock.outbox_claim'::regproc, 'EXECUTE') THEN
+        PERFORM rowlock.check_access();
+    END IF;
     -- Trimming the valid bytes is cheaper than a regular expression.
     IF topic IS NULL OR octet_length(topic) > 249 OR topic IN ('', '.', '..')
         OR btrim(convert_to(topic, 'UTF8'), 'abcdefghijklmnopqrstuvwxyz._-0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ') <> '' THEN
@@ -182,6 +185,9 @@ DECLARE
         nullif(current_setting('rowlock.max_record_bytes', true), '')::bigint,
         coalesce(nullif(current_setting('rowlock.max_batch_bytes', true), '')::bigint, 1048588) - 80));
 BEGIN
+    IF has_function_privilege('public', 'rowlock.outbox_claim'::regproc, 'EXECUTE') THEN
+        PERFORM rowlock.check_access();
+    END IF;
     IF greatest(array_ndims(record_keys), array_ndims(record_values), array_ndims(headers), array_ndims(partitions)) > 1 THEN
         RAISE EXCEPTION 'An array has several dimensions: pass one element for each record' USING ERRCODE = 'invalid_parameter_value';
     END IF;

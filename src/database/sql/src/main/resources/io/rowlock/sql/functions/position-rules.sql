@@ -72,9 +72,12 @@ $$;
 CREATE OR REPLACE FUNCTION rowlock.position_check_group(group_id text) RETURNS void
 LANGUAGE plpgsql STABLE SET search_path = pg_catalog, pg_temp SET enable_seqscan = on AS $$
 BEGIN
-    IF NOT (SELECT bool_or(EXISTS (
+    -- The cluster's database has no restrictions, and lacks rowlock.find_role.
+    IF NOT EXISTS (SELECT FROM rowlock.role_group) THEN
+        RETURN;
+    ELSIF NOT (SELECT bool_or(EXISTS (
                 SELECT FROM unnest(g.groups) AS allowed WHERE allowed = $1 OR right(allowed, 1) = '*' AND starts_with($1, left(allowed, -1))))
-            FROM rowlock.role_group AS g WHERE pg_has_role(session_user, to_regrole(quote_ident(g.role_name)), 'MEMBER'))
+            FROM rowlock.role_group AS g WHERE pg_has_role(session_user, rowlock.find_role(g.role_name), 'MEMBER'))
         AND NOT pg_has_role(session_user, current_user, 'MEMBER') THEN
         RAISE EXCEPTION 'Role "%" may not use group %', session_user, quote_nullable(left($1, 260))
             USING ERRCODE = 'insufficient_privilege', HINT = 'The owner of the schema rowlock lists its groups with rowlock.restrict_groups.';

@@ -11,18 +11,22 @@ DECLARE
     record_epoch integer := CASE WHEN leader_epoch >= 0 THEN leader_epoch END;
     stored rowlock.consumer_position;
 BEGIN
+    IF has_function_privilege('public', 'rowlock.outbox_claim'::regproc, 'EXECUTE') THEN
+        PERFORM rowlock.check_access();
+    END IF;
     -- One statement passes a new record that certainly passes all checks. The rest of the function decides the other calls.
     UPDATE rowlock.consumer_position AS p
     SET next_offset = "offset" + 1, leader_epoch = record_epoch, version = p.version + 1, updated_at = clock_timestamp()
     WHERE p.group_id = "group" AND p.topic = consume.topic AND p.partition_index = partition
         AND p.next_offset = "offset" AND "offset" < 9223372036854775807 AND coalesce(expected, 0) BETWEEN 0 AND "offset"
         AND coalesce(p.topic_id = consume.topic_id, consume.topic_id IS NULL) AND (record_epoch < p.leader_epoch) IS NOT TRUE
-        AND NOT EXISTS (SELECT FROM rowlock.role_group);
+        AND NOT EXISTS (SELECT FROM rowlock.role_group) AND (session_user = current_user OR EXISTS (
+            SELECT FROM rowlock.group_owner AS o WHERE o.group_id = "group" AND o.role_name IN (session_user::text COLLATE "default", current_setting('role'))));
     IF FOUND THEN
         RETURN true;
     END IF;
     label := format('group "%s" in %s-%s', "group", topic, partition);
-    PERFORM rowlock.position_check_key("group", topic, partition), rowlock.position_check_group("group");
+    PERFORM rowlock.position_check_key("group", topic, partition), rowlock.position_use_group("group");
     LOOP
         SELECT * INTO stored FROM rowlock.consumer_position AS p
         WHERE p.group_id = "group" AND p.topic = consume.topic AND p.partition_index = partition
@@ -50,7 +54,7 @@ COMMENT ON FUNCTION rowlock.consume IS 'Advances a group''s position past a reco
 CREATE OR REPLACE FUNCTION rowlock.stored_position("group" text, topic text, partition integer)
 RETURNS TABLE (next_offset bigint, leader_epoch integer, version bigint)
 LANGUAGE sql STABLE SECURITY DEFINER SET search_path = pg_catalog, pg_temp AS $$
-    SELECT rowlock.position_check_group($1);
+    SELECT rowlock.check_access(), rowlock.position_check_group($1);
     SELECT p.next_offset, p.leader_epoch, p.version FROM rowlock.consumer_position AS p
     WHERE p.group_id = $1 AND p.topic = $2 AND p.partition_index = $3
 $$;
@@ -59,7 +63,8 @@ COMMENT ON FUNCTION rowlock.stored_position IS 'The offset at which a consumer r
 CREATE OR REPLACE FUNCTION rowlock.reset_position("group" text, topic text, partition integer, "offset" bigint, version bigint DEFAULT NULL)
 RETURNS boolean LANGUAGE plpgsql SECURITY DEFINER SET search_path = pg_catalog, pg_temp AS $$
 BEGIN
-    PERFORM rowlock.position_check_key("group", topic, partition), rowlock.position_check_group("group");
+    PERFORM rowlock.check_access();
+    PERFORM rowlock.position_check_key("group", topic, partition), rowlock.position_use_group("group");
     IF "offset" IS NULL OR "offset" < 0 THEN
         RAISE EXCEPTION 'Offset % is invalid: pass 0 or more', "offset" USING ERRCODE = 'invalid_parameter_value';
     END IF;
@@ -131,6 +136,7 @@ COMMENT ON FUNCTION rowlock.move_positions IS
 CREATE OR REPLACE FUNCTION rowlock.restrict_groups(role_name name, groups text[]) RETURNS void
 LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp AS $$
 BEGIN
+    PERFORM rowlock.follow_roles();
     DELETE FROM rowlock.role_group AS g WHERE g.role_name = $1::text;
     IF groups IS NULL THEN
         RETURN;
@@ -144,6 +150,7 @@ BEGIN
     END IF;
     PERFORM rowlock.position_check_key(each, 'any', 0) FROM unnest(groups) AS each;
     INSERT INTO rowlock.role_group VALUES ($1, groups);
+    PERFORM rowlock.follow_roles();
 END
 $$;
 COMMENT ON FUNCTION rowlock.restrict_groups IS 'Limits a role and its members to these groups. A final * makes a prefix, and NULL lifts the limit';

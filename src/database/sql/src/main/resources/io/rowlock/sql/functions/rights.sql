@@ -20,14 +20,44 @@ END
 $$;
 COMMENT ON FUNCTION rowlock.grant_access IS 'Lets a role call rowlock.produce and rowlock.consume';
 
--- Several applications share the cluster's database. There, a role may change only what it, or a role that it belongs to, has created.
--- The same holds for a restricted role. The callers are SECURITY DEFINER, so current_user is the schema's owner.
+CREATE OR REPLACE FUNCTION rowlock.roles_with_access() RETURNS SETOF oid
+LANGUAGE sql STABLE SET search_path = pg_catalog, pg_temp AS $$
+    SELECT grantee FROM pg_proc, aclexplode(proacl) WHERE oid = to_regprocedure('rowlock.produce(text, bytea, bytea, jsonb, integer)') AND grantee <> 0
+$$;
+
+-- After a restore without privileges, PUBLIC may execute every function. Those that need grant_access then check their caller themselves.
+-- The most frequent ones repeat the first condition, which saves them this call.
+CREATE OR REPLACE FUNCTION rowlock.check_access() RETURNS void
+LANGUAGE plpgsql STABLE SET search_path = pg_catalog, pg_temp AS $$
+BEGIN
+    IF has_function_privilege('public', 'rowlock.outbox_claim'::regproc, 'EXECUTE') AND NOT pg_has_role(session_user, current_user, 'MEMBER')
+        AND NOT EXISTS (SELECT FROM rowlock.roles_with_access() AS each WHERE pg_has_role(session_user, each, 'MEMBER')) THEN
+        RAISE EXCEPTION 'Role "%" has no access to Rowlock''s functions, whose grants this database has lost', session_user
+            USING ERRCODE = 'insufficient_privilege', HINT = 'Run the command install-sql, and repeat the calls of rowlock.grant_access.';
+    END IF;
+END
+$$;
+
+-- Whether rowlock.restrict_groups limits the login. Only an application's database has such roles, and rowlock.find_role.
+CREATE OR REPLACE FUNCTION rowlock.is_restricted() RETURNS boolean
+LANGUAGE plpgsql STABLE SET search_path = pg_catalog, pg_temp SET enable_seqscan = on AS $$
+BEGIN
+    RETURN EXISTS (SELECT FROM rowlock.role_group WHERE pg_has_role(session_user, rowlock.find_role(role_name), 'MEMBER'));
+END
+$$;
+
+-- A role may change only what it, or a role that it belongs to, has created. In an application's database, an unrestricted role may also
+-- change what its own application has. The callers are SECURITY DEFINER, so current_user is the schema's owner.
 CREATE OR REPLACE FUNCTION rowlock.check_creator(creator text, subject text) RETURNS void
 LANGUAGE plpgsql STABLE SET search_path = pg_catalog, pg_temp AS $$
 BEGIN
-    IF creator <> session_user AND NOT pg_has_role(session_user, current_user, 'MEMBER') AND (to_regclass('rowlock.cluster') IS NOT NULL
-            OR EXISTS (SELECT FROM rowlock.role_group WHERE pg_has_role(session_user, to_regrole(quote_ident(role_name)), 'MEMBER')))
+    IF creator <> session_user AND NOT pg_has_role(session_user, current_user, 'MEMBER')
         AND NOT EXISTS (SELECT FROM pg_roles WHERE rolname = creator AND pg_has_role(session_user, oid, 'MEMBER')) THEN
+        IF to_regclass('rowlock.cluster') IS NULL THEN
+            IF NOT rowlock.is_restricted() AND rowlock.is_same_application(to_regrole(quote_ident(creator))) THEN
+                RETURN;
+            END IF;
+        END IF;
         RAISE EXCEPTION '% belongs to another role than "%"', subject, session_user
             USING ERRCODE = 'insufficient_privilege', HINT = 'Log in as the role that created it, or as a member of that role.';
     END IF;

@@ -64,9 +64,19 @@ BEGIN
 END
 $$;
 
+-- Whether a record is from an intake that has not been read up to its due time. It has no SET clause, so that PostgreSQL inlines it.
+CREATE OR REPLACE FUNCTION rowlock.awaits_intake(id text, topic text, due timestamptz, targets text[], read_until timestamptz[]) RETURNS boolean
+LANGUAGE sql IMMUTABLE AS $$
+    SELECT coalesce($3 > $5[pg_catalog.array_position($4, $2 COLLATE "default")]
+        AND (pg_catalog.starts_with($1, $2 || '.scheduled/') OR pg_catalog.starts_with($1, $2 || '.scheduled@')), false)
+$$;
+
 -- Like outbox_poll. has_rows covers only the main queue, and next_due_ms only the next second. The first call passes a null cursor.
-CREATE OR REPLACE FUNCTION rowlock.outbox_poll_from(
-    previous rowlock.outbox_cursor, rows_max integer, bytes_max integer, OUT has_rows boolean, OUT next_due_ms bigint, OUT next_cursor text)
+-- The node has stored each listed intake's records up to so many milliseconds ago. A record that became due more than 2 s after that waits,
+-- because its cancellation may be unread. So do all records of an intake that is not listed, unless the list is null.
+CREATE OR REPLACE FUNCTION rowlock.outbox_poll_read(
+    previous rowlock.outbox_cursor, rows_max integer, bytes_max integer, intake_ids bigint[], lags_ms bigint[],
+    OUT has_rows boolean, OUT next_due_ms bigint, OUT next_cursor text)
 LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp SET enable_seqscan = off SET enable_bitmapscan = off SET jit = off
 SET plan_cache_mode = force_generic_plan AS $$
 DECLARE
@@ -75,6 +85,8 @@ DECLARE
     end_due timestamptz := polled_at;
     end_number bigint := 0;
     last_moved record;
+    targets text[];
+    read_until timestamptz[];
     more boolean;
 BEGIN
     has_rows := c.first_id IS NOT NULL;
@@ -84,12 +96,17 @@ BEGIN
         IF current_setting('synchronous_commit') = 'off' THEN
             SET LOCAL synchronous_commit = on;
         END IF;
+        SELECT array_agg(target_topic),
+            array_agg(coalesce(polled_at + (2000 - lags_ms[array_position(intake_ids, id)]) * interval '1 ms', '-infinity'))
+        INTO targets, read_until FROM rowlock.sink WHERE intake_ids IS NOT NULL AND active AND mode = 'intake';
         WITH late AS MATERIALIZED (
             SELECT s.* FROM unnest(c.late_dues, c.late_numbers) AS l (due, number), LATERAL (
-                SELECT ctid AS place, due, number, size FROM rowlock.scheduled WHERE due = l.due AND number = l.number FOR UPDATE SKIP LOCKED) AS s
+                SELECT ctid AS place, due, number, size FROM rowlock.scheduled WHERE due = l.due AND number = l.number
+                    AND NOT rowlock.awaits_intake(id, topic, due, targets, read_until) FOR UPDATE SKIP LOCKED) AS s
             WHERE l.due <= polled_at
         ), ahead AS MATERIALIZED (
             SELECT ctid AS place, due, number, size FROM rowlock.scheduled WHERE (due, number) >= (c.due, c.number) AND due <= polled_at
+                AND NOT rowlock.awaits_intake(id, topic, due, targets, read_until)
                 -- A transaction that has committed since the refresh may have earlier records behind the cursor. All of its records wait.
                 AND (pg_visible_in_snapshot(xact, c.seen) OR NOT pg_visible_in_snapshot(xact, pg_current_snapshot())) IS NOT FALSE
             ORDER BY due, number LIMIT rows_max FOR UPDATE SKIP LOCKED
@@ -132,4 +149,11 @@ BEGIN
         SELECT ceil(1000 * date_part('epoch', due - polled_at)) FROM rowlock.scheduled
         WHERE due > polled_at AND due <= polled_at + interval '1 s' ORDER BY due LIMIT 1) END;
 END
+$$;
+
+-- Nodes of 1.2.0 call this one.
+CREATE OR REPLACE FUNCTION rowlock.outbox_poll_from(
+    previous rowlock.outbox_cursor, rows_max integer, bytes_max integer, OUT has_rows boolean, OUT next_due_ms bigint, OUT next_cursor text)
+LANGUAGE sql SET search_path = pg_catalog, pg_temp AS $$
+    SELECT * FROM rowlock.outbox_poll_read($1, $2, $3, NULL, NULL)
 $$;

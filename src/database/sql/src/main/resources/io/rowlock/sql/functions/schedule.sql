@@ -14,6 +14,9 @@ DECLARE
         coalesce(nullif(current_setting('rowlock.max_batch_bytes', true), '')::bigint, 1048588) - 80));
     row_id bigint;
 BEGIN
+    IF has_function_privilege('public', 'rowlock.outbox_claim'::regproc, 'EXECUTE') THEN
+        PERFORM rowlock.check_access();
+    END IF;
     IF id IS NULL OR octet_length(id) NOT BETWEEN 1 AND 500 THEN
         RAISE EXCEPTION 'The id % is invalid: use 1 to 500 bytes', quote_nullable(left(id, 100)) USING ERRCODE = 'invalid_parameter_value';
     END IF;
@@ -76,6 +79,9 @@ DECLARE
     creator text;
     placeholder tid;
 BEGIN
+    IF has_function_privilege('public', 'rowlock.outbox_claim'::regproc, 'EXECUTE') THEN
+        PERFORM rowlock.check_access();
+    END IF;
     WHILE placeholder IS NULL AND octet_length(id) <= 500 LOOP
         DELETE FROM rowlock.scheduled AS s WHERE s.id = cancel.id COLLATE "C" RETURNING coalesce(s.owner_role, s.role_name) INTO creator;
         IF FOUND THEN

@@ -16,6 +16,7 @@ LANGUAGE plpgsql SECURITY DEFINER SET search_path = pg_catalog, pg_temp AS $$
 DECLARE
     intake text := topic || '.scheduled';
 BEGIN
+    PERFORM rowlock.check_access();
     PERFORM rowlock.check_topic_name(topic);
     PERFORM rowlock.check_topic_name(intake);
     INSERT INTO rowlock.sink (mode, topic, role_name, target_topic) VALUES ('intake', intake, session_user, open_intake.topic)
@@ -37,6 +38,7 @@ LANGUAGE plpgsql SECURITY DEFINER SET search_path = pg_catalog, pg_temp AS $$
 DECLARE
     closed rowlock.sink;
 BEGIN
+    PERFORM rowlock.check_access();
     UPDATE rowlock.sink SET active = false, problem = NULL WHERE target_topic = $1 AND active AND mode = 'intake' RETURNING * INTO closed;
     PERFORM rowlock.check_creator(coalesce(closed.owner_role, closed.role_name), format('The intake "%s"', closed.topic)) WHERE FOUND;
     RETURN FOUND;

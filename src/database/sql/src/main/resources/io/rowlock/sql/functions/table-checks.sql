@@ -134,7 +134,7 @@ BEGIN
         WHEN NOT rowlock.table_schema_is_trusted(t.relnamespace, writer) THEN 'is in a schema of such a role'
         WHEN trusted THEN NULL
         WHEN t.relkind <> 'r' OR t.relispartition THEN 'is partitioned, or a partition'
-        WHEN EXISTS (SELECT FROM pg_trigger WHERE tgrelid = target) THEN 'has a trigger or a foreign key'
+        WHEN EXISTS (SELECT FROM pg_trigger WHERE tgrelid = target AND NOT rowlock.table_is_guard(oid)) THEN 'has a trigger or a foreign key'
         WHEN t.relrowsecurity OR EXISTS (SELECT FROM pg_rewrite WHERE ev_class = target) THEN 'has row security or a rule'
         WHEN EXISTS (SELECT FROM pg_constraint WHERE conrelid = target AND contype = 'c') THEN 'has a check constraint'
         WHEN EXISTS (SELECT FROM pg_attribute WHERE attrelid = target AND atthasdef AND attgenerated = '') THEN 'has a column default'

@@ -218,6 +218,7 @@ BEGIN
         SELECT * INTO qualified, key_type FROM rowlock.table_lock(advanced.target_table, coalesce(advanced.owner_role, advanced.role_name));
     END IF;
     own_rows := CASE kind WHEN 'r' THEN 'ONLY ' ELSE '' END || qualified;
+    PERFORM rowlock.table_add_guard(advanced.target_table), set_config('rowlock.writes_table', 'on', true);
     -- A deferred constraint would fail the commit, where no record can be parked.
     SET CONSTRAINTS ALL IMMEDIATE;
     PERFORM rowlock.table_begin(advanced.id, parked, cleared_partitions, cleared_offsets);
@@ -245,6 +246,9 @@ LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp SET lock_timeout = '200ms
 DECLARE
     changed record;
     emptied regclass[];
+    has_lost_partition boolean := false;
+    -- A restored dump has the ids of another database's tables. The row of the partitioned table itself shows that they are still valid.
+    has_valid_ids boolean := EXISTS (SELECT FROM rowlock.table_file WHERE sink_id = s.id AND relation = s.target_table);
 BEGIN
     IF NOT EXISTS (SELECT FROM pg_class WHERE oid = s.target_table AND relkind = 'p') THEN
         RETURN;
@@ -259,7 +263,7 @@ BEGIN
             c.reltuples < 0 AND c.reltablespace = known.table_space
                 AND NOT EXISTS (SELECT FROM pg_attribute AS a WHERE a.attrelid = c.oid AND a.xmin = c.xmin) AS is_reset
         FROM tree JOIN pg_class AS c ON c.oid = relation AND c.relkind = 'r'
-        FULL JOIN (SELECT * FROM rowlock.table_file WHERE sink_id = s.id) AS known USING (relation)
+        FULL JOIN (SELECT * FROM rowlock.table_file WHERE sink_id = s.id AND relation <> s.target_table) AS known USING (relation)
         WHERE known.file_node IS DISTINCT FROM c.relfilenode
     LOOP
         CONTINUE WHEN changed.file_node IS NULL AND changed.has_pages IS NOT TRUE;
@@ -268,10 +272,21 @@ BEGIN
         DELETE FROM rowlock.table_file WHERE sink_id = s.id AND relation = changed.relation AND file_node = changed.file_node;
         IF FOUND AND changed.is_reset AND (after_write OR NOT changed.has_pages) THEN
             emptied := emptied || changed.relation::regclass;
+        ELSIF FOUND AND changed.relfilenode IS NULL AND has_valid_ids AND s.mode = 'latest' THEN
+            -- In the mode all, dropping a partition is the usual way to delete an old history.
+            has_lost_partition := true;
         END IF;
         INSERT INTO rowlock.table_file SELECT s.id, changed.relation, changed.relfilenode, changed.reltablespace
         WHERE changed.has_pages ON CONFLICT DO NOTHING;
     END LOOP;
+    IF NOT has_valid_ids THEN
+        INSERT INTO rowlock.table_file SELECT id, target_table, 0, 0 FROM rowlock.sink WHERE id = s.id FOR UPDATE SKIP LOCKED ON CONFLICT DO NOTHING;
+    END IF;
+    IF has_lost_partition THEN
+        INSERT INTO rowlock.sink_parked (sink_id, partition, record_offset, reason, message)
+        VALUES (s.id, -1, -1, 'TABLE_EMPTIED',
+            'A partition was dropped or detached with its rows: call rowlock.dematerialize, empty the whole table, and call rowlock.materialize again');
+    END IF;
     IF emptied IS NOT NULL THEN
         INSERT INTO rowlock.sink_parked (sink_id, partition, record_offset, reason, message)
         VALUES (s.id, -1, -1, 'TABLE_EMPTIED', format(

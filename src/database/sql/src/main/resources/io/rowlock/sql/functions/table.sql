@@ -6,6 +6,7 @@ LANGUAGE plpgsql SECURITY DEFINER SET search_path = pg_catalog, pg_temp AS $$
 DECLARE
     existing rowlock.sink;
 BEGIN
+    PERFORM rowlock.check_access();
     IF to_regclass('rowlock.cluster') IS NOT NULL THEN
         RAISE EXCEPTION 'Database "%" belongs to a Rowlock cluster, where a locked table would delay offset commits', current_database()
             USING ERRCODE = 'object_not_in_prerequisite_state', HINT = 'Attach an application''s database, and call rowlock.materialize there.';
@@ -38,6 +39,7 @@ COMMENT ON FUNCTION rowlock.table_register IS 'The part of rowlock.materialize t
 CREATE OR REPLACE FUNCTION rowlock.table_unregister(target regclass) RETURNS boolean
 LANGUAGE plpgsql SECURITY DEFINER SET search_path = pg_catalog, pg_temp AS $$
 BEGIN
+    PERFORM rowlock.check_access();
     DELETE FROM rowlock.sink WHERE target_table = target;
     IF NOT FOUND THEN
         RETURN false;
@@ -229,7 +231,7 @@ BEGIN
         PERFORM rowlock.table_check_copy(target);
         PERFORM rowlock.table_add_index(target, mode);
     END IF;
-    PERFORM rowlock.table_release_name(target::text, NULL);
+    PERFORM rowlock.table_add_guard(target), rowlock.table_release_name(target::text, NULL);
 END
 $$;
 

@@ -2,8 +2,10 @@ package io.rowlock.broker.outbox;
 
 import io.rowlock.broker.alert.AlertKind;
 import io.rowlock.broker.alert.AlertSink;
+import io.rowlock.broker.cluster.backup.RestoreOrigin;
 import io.rowlock.broker.cluster.feature.Feature;
 import io.rowlock.broker.cluster.feature.FeatureLevels;
+import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.NodeInfo;
 import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.cluster.link.LinkedTopic;
@@ -153,6 +155,13 @@ public final class OutboxRelay {
                 && relay.isActive();
     }
 
+    /** A restored or a standby cluster takes over the databases of another one. */
+    private boolean mayHavePredecessor() {
+        MetadataImage image = environment.image().get();
+        return image.entries().get(RestoreOrigin.STORED).isPresent()
+                || image.topics().stream().anyMatch(topic -> LinkedTopic.wasLinked(topic.configs()));
+    }
+
     private CompletionStage<Duration> claim() {
         if (isServedElsewhere()) {
             succeeded();
@@ -164,7 +173,8 @@ public final class OutboxRelay {
                         environment.image().get().clusterId(),
                         environment.nodeId(),
                         token,
-                        pace.lease.limit(SourceLease.DURATION))
+                        pace.lease.limit(SourceLease.DURATION),
+                        mayHavePredecessor())
                 .thenComposeAsync(
                         claimed -> {
                             if (!claimed) {
@@ -174,8 +184,8 @@ public final class OutboxRelay {
                             if (!failing) {
                                 LOG.log(System.Logger.Level.INFO, "This node relays outbox {0}", name);
                             }
-                            RelaySession started =
-                                    new RelaySession(name, source, token, pace, environment, thread, relayedRows);
+                            RelaySession started = new RelaySession(
+                                    name, source, token, pace, environment, thread, relayedRows, sinks::intakeLags);
                             session = started;
                             backlogDueNanos = environment.clock().monotonicNanos();
                             return started.start().thenApply(loaded -> Duration.ZERO);

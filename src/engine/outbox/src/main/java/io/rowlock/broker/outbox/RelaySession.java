@@ -27,6 +27,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -68,6 +69,7 @@ final class RelaySession {
     private final RelayEnvironment environment;
     private final Executor thread;
     private final LongAdder relayedRows;
+    private final Supplier<Map<Long, Duration>> intakeLags;
     private final RelayPartitions relayPartitions;
     private final LeaderClient leaders;
     private final ParkingCheck rejections;
@@ -93,7 +95,9 @@ final class RelaySession {
             RelayPace pace,
             RelayEnvironment environment,
             Executor thread,
-            LongAdder relayedRows) {
+            LongAdder relayedRows,
+            Supplier<Map<Long, Duration>> intakeLags) {
+        this.intakeLags = intakeLags;
         this.name = name;
         this.source = source;
         this.pace = pace;
@@ -230,7 +234,7 @@ final class RelaySession {
             return readAndRelay(plan, readLanes, true, settledAny);
         }
         polledNanos = now;
-        return source.poll(pace.scale(DUE_ROWS_MAX), pace.scale(DUE_BYTES_MAX))
+        return source.poll(pace.scale(DUE_ROWS_MAX), pace.scale(DUE_BYTES_MAX), intakeLags.get())
                 .thenComposeAsync(
                         poll -> {
                             polled = poll;

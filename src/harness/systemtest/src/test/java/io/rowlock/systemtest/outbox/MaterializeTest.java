@@ -279,6 +279,7 @@ class MaterializeTest {
         awaitRows("truncated", "a=1", "b=2");
 
         own("""
+                SET rowlock.writes_table = on;
                 UPDATE truncated SET value = '3', record_offset = 2 WHERE key = 'a';
                 INSERT INTO truncated VALUES ('lost', '4', NULL, 0, 3);
                 UPDATE rowlock.sink_position SET next_offset = 4 FROM rowlock.sink WHERE id = sink_id AND topic = 'truncated'""");

@@ -156,14 +156,11 @@ class TableMigrationTest extends TableFixture {
         awaitRead(name, 6);
         for (String maintenance : List.of(
                 "VACUUM FULL %s_a",
-                "ALTER TABLE %s ADD noise float DEFAULT random()",
-                "TRUNCATE %s_a",
-                "DROP TABLE %s_c",
-                "VACUUM FULL %s")) {
+                "ALTER TABLE %s ADD noise float DEFAULT random()", "TRUNCATE %s_a", "VACUUM FULL %s")) {
             shop.own(maintenance.formatted(name), "SELECT rowlock.table_observe(s) FROM rowlock.sink AS s");
         }
         send(name, 0, 1, "a=2");
-        awaitRows(name, "a=2", "d=1");
+        awaitRows(name, "a=2", "c=1", "d=1");
         awaitParked(name);
 
         shop.own("TRUNCATE " + truncated);

@@ -53,6 +53,7 @@ class TableOrderTest extends TableFixture {
         awaitRead("uncovered", 3);
 
         shop.own("""
+                SET rowlock.writes_table = on;
                 UPDATE uncovered SET value = '3', record_partition = 1, record_offset = 1 WHERE key = 'a';
                 UPDATE rowlock.sink_position SET next_offset = 2 FROM rowlock.sink WHERE id = sink_id AND topic = 'uncovered'""");
 

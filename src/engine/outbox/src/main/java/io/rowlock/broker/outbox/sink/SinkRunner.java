@@ -13,6 +13,7 @@ import io.rowlock.ports.async.Stages;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -165,6 +166,14 @@ public final class SinkRunner {
                             sink.id(), id -> new SinkSession(name, sink, store, environment, thread, parkedRecords))
                     .reload(sink);
         }
+    }
+
+    /** See {@link OutboxSource#poll(int, int, Map)}. */
+    public Map<Long, Duration> intakeLags() {
+        Map<Long, Duration> lags = new TreeMap<>();
+        sessions.forEach((id, session) ->
+                session.intakeReadNanos().ifPresent(nanos -> lags.put(id, Duration.ofNanos(now() - nanos))));
+        return lags;
     }
 
     /** Writes the runner's metrics to {@code metrics}. */

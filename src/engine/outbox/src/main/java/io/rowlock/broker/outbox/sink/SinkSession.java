@@ -21,6 +21,7 @@ import io.rowlock.protocol.acl.AclOperation;
 import io.rowlock.protocol.acl.ResourceType;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -52,7 +53,10 @@ final class SinkSession {
     private final LongAdder parkedRecords;
     private final TopicReader reader;
 
+    private final ReadProgress progress = new ReadProgress();
+
     private volatile Sink sink;
+    private volatile OptionalLong readNanos = OptionalLong.empty();
 
     /** After a failed or rejected write, only the database knows the positions. */
     private boolean awaitsReload;
@@ -120,6 +124,13 @@ final class SinkSession {
                     sink.topic(),
                     name + " differs from its topic, and has parked records or notices.");
         }
+    }
+
+    /** For an intake, the time up to which it has stored all records, if that is known. A missing topic has none. Any thread. */
+    OptionalLong intakeReadNanos() {
+        return sink.mode() == Sink.Mode.INTAKE && environment.image().get().topic(sink.topic()) == null
+                ? OptionalLong.of(environment.clock().monotonicNanos())
+                : readNanos;
     }
 
     boolean hasProblem() {
@@ -212,17 +223,27 @@ final class SinkSession {
     }
 
     private CompletionStage<Turn> copy(TopicInfo topic) {
+        long began = environment.clock().monotonicNanos();
         return reader.read(topic, newPlan(topic).start())
                 .thenComposeAsync(
                         results -> plan(
                                 topic,
-                                (plan, mapper) ->
-                                        results.forEach((partition, result) -> plan.add(partition, result, mapper))),
+                                (plan, mapper) -> results.forEach((partition, result) -> {
+                                    plan.add(partition, result, mapper);
+                                    progress.onRead(partition, result.lastStableOffset(), began);
+                                })),
                         thread)
-                .thenComposeAsync(this::write, thread)
+                .thenComposeAsync(plan -> write(plan).thenApply(turn -> noteProgress(topic, plan, turn)), thread)
                 .thenCompose(turn -> mayHaveRetries && !awaitsReload
                         ? retry(topic).thenApply(retried -> retried == Turn.BEHIND ? retried : turn)
                         : CompletableFuture.completedFuture(turn));
+    }
+
+    private Turn noteProgress(TopicInfo topic, SinkPlan plan, Turn turn) {
+        if (sink.mode() == Sink.Mode.INTAKE && !awaitsReload) {
+            readNanos = progress.onStored(plan.end(), topic.partitions().size());
+        }
+        return turn;
     }
 
     private CompletionStage<Turn> retry(TopicInfo topic) {

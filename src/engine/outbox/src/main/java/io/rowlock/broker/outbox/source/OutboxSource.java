@@ -58,10 +58,25 @@ public interface OutboxSource {
     /** Takes the lease and sets the token, unless another node's lease is still valid. Returns whether it did. */
     CompletionStage<Boolean> claim(String clusterId, int nodeId, long token, Duration lease);
 
+    /** @param mayHavePredecessor false if the claim must fail for a copied server that has the rows of another cluster */
+    default CompletionStage<Boolean> claim(
+            String clusterId, int nodeId, long token, Duration lease, boolean mayHavePredecessor) {
+        return claim(clusterId, nodeId, token, lease);
+    }
+
     CompletionStage<Unfinished> unfinished();
 
     /** Moves due records into the main queue, in the order of their due times. It stops after the one that reaches a limit. */
     CompletionStage<Poll> poll(int rowsMax, int bytesMax);
+
+    /**
+     * Also leaves each record of an intake whose cancellation may be unread, if the source's SQL can do that.
+     *
+     * @param intakeLags by sink id, the time since which an intake's records may be unread. A missing intake may have unread records of any age
+     */
+    default CompletionStage<Poll> poll(int rowsMax, int bytesMax, Map<Long, Duration> intakeLags) {
+        return poll(rowsMax, bytesMax);
+    }
 
     /**
      * Returns the first rows of each lane and then of the main queue, each in id order. Each of these parts ends with the row that
