@@ -1,6 +1,7 @@
 package io.rowlock.embedded;
 
 import io.rowlock.broker.cluster.store.WriteSequence;
+import io.rowlock.broker.config.broker.OffsetRetention;
 import io.rowlock.broker.consumer.ConsumerStore;
 import io.rowlock.broker.coordinator.memory.InMemoryCoordinatorStore;
 import io.rowlock.broker.coordinator.store.CoordinatorStore;
@@ -21,7 +22,6 @@ import io.rowlock.broker.coordinator.store.transaction.TransactionStore;
 import io.rowlock.broker.coordinator.store.transaction.TransactionalOffsets;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -142,7 +142,7 @@ final class PersistentGroupStore implements CoordinatorStore, TransactionStore {
     }
 
     @Override
-    public CompletionStage<Set<String>> expireOffsets(Map<Integer, Long> held, Duration retention) {
+    public CompletionStage<Set<String>> expireOffsets(Map<Integer, Long> held, OffsetRetention retention) {
         return persisting(() -> memory.expireOffsets(held, retention));
     }
 

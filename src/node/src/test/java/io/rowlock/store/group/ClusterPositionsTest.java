@@ -21,6 +21,7 @@ import io.rowlock.broker.cluster.store.NewTopic;
 import io.rowlock.broker.cluster.store.NodeRegistration;
 import io.rowlock.broker.cluster.store.PartitionProgress;
 import io.rowlock.broker.cluster.store.RegistrationResult.Registered;
+import io.rowlock.broker.config.broker.OffsetRetention;
 import io.rowlock.broker.coordinator.store.group.CommittedOffset;
 import io.rowlock.broker.coordinator.store.group.CommittedOffsetQuery;
 import io.rowlock.broker.coordinator.store.group.GroupSnapshot;
@@ -190,7 +191,7 @@ class ClusterPositionsTest extends ConsumeContract {
             zombie.commit();
         }
         assertThat(commit(offset(KEY, 50, true))).containsExactly(KEY);
-        Wait.result(groups.expireOffsets(held, Duration.ZERO));
+        Wait.result(groups.expireOffsets(held, OffsetRetention.of(Duration.ZERO)));
 
         assertThat(committed("g")).containsExactly(3L);
         assertThatThrownBy(() -> consume("10, 10")).hasMessageStartingWith("RL001");
@@ -207,7 +208,7 @@ class ClusterPositionsTest extends ConsumeContract {
         assertThat(committed("g")).isEmpty();
         assertThat(commit(offset(KEY, 2, true))).isEmpty();
         assertThat(committed("g")).containsExactly(2L);
-        Wait.result(groups.expireOffsets(held, Duration.ofDays(1)));
+        Wait.result(groups.expireOffsets(held, OffsetRetention.of(Duration.ofDays(1))));
         assertThat(query("SELECT count(*) FROM rowlock.consumer_position")).isEqualTo("0");
     }
 
@@ -216,7 +217,8 @@ class ClusterPositionsTest extends ConsumeContract {
         consume("9");
         assertThat(Wait.result(groups.loadGroups(held.keySet()))).containsExactly(GroupSnapshot.empty("g"));
         commit(offset(KEY, 3, false));
-        assertThat(Wait.result(groups.expireOffsets(held, Duration.ZERO))).isEmpty();
+        assertThat(Wait.result(groups.expireOffsets(held, OffsetRetention.of(Duration.ZERO))))
+                .isEmpty();
         assertThat(committed("g")).containsExactly(3L);
     }
 
@@ -258,17 +260,18 @@ class ClusterPositionsTest extends ConsumeContract {
             assertThat(committed("other")).containsExactly(4L);
             Wait.result(metadata.deleteTopics(List.of(TOPIC)));
             assertThat(query("SELECT count(*) FROM rowlock.topic")).isEqualTo("0");
-            assertThat(Wait.result(groups.expireOffsets(held, Duration.ZERO)))
+            assertThat(Wait.result(groups.expireOffsets(held, OffsetRetention.of(Duration.ZERO))))
                     .as("a group that would read a re-created topic")
                     .isEmpty();
             query("UPDATE rowlock.former_reader SET deleted_at = deleted_at - interval '31 days'");
-            Set<String> expired = new HashSet<>(Wait.result(groups.expireOffsets(held, Duration.ZERO)));
-            expired.addAll(Wait.result(groups.expireOffsets(held, Duration.ZERO)));
+            Set<String> expired =
+                    new HashSet<>(Wait.result(groups.expireOffsets(held, OffsetRetention.of(Duration.ZERO))));
+            expired.addAll(Wait.result(groups.expireOffsets(held, OffsetRetention.of(Duration.ZERO))));
             assertThat(expired).containsExactly("other");
             application.commit();
         }
         assertThat(committed("g")).isEmpty();
-        Wait.result(groups.expireOffsets(held, Duration.ZERO));
+        Wait.result(groups.expireOffsets(held, OffsetRetention.of(Duration.ZERO)));
         assertThat(query("SELECT count(*) FROM rowlock.consumer_position")).isEqualTo("0");
     }
 
@@ -379,7 +382,8 @@ class ClusterPositionsTest extends ConsumeContract {
                 offset(new OffsetKey("stock", TOPIC, 0), 5, false),
                 new OffsetCommit(KEY, 5, -1, LibraryOffsets.KEEP, null));
         Wait.result(metadata.deleteTopics(List.of(TOPIC)));
-        assertThat(Wait.result(groups.expireOffsets(held, Duration.ZERO))).containsExactly("stock");
+        assertThat(Wait.result(groups.expireOffsets(held, OffsetRetention.of(Duration.ZERO))))
+                .containsExactly("stock");
 
         Wait.result(metadata.createTopics(
                 List.of(new NewTopic(UUID.randomUUID(), "t", false, List.of(List.of(1)), Map.of()))));

@@ -11,6 +11,7 @@ import io.rowlock.broker.cluster.store.MetadataUnavailableException;
 import io.rowlock.broker.cluster.store.NewTopic;
 import io.rowlock.broker.cluster.store.NodeRegistration;
 import io.rowlock.broker.cluster.store.RegistrationResult.Registered;
+import io.rowlock.broker.config.broker.OffsetRetention;
 import io.rowlock.broker.coordinator.store.group.Bytes;
 import io.rowlock.broker.coordinator.store.group.ClassicGroupState;
 import io.rowlock.broker.coordinator.store.group.CommittedOffset;
@@ -122,9 +123,11 @@ class PostgresGroupBehaviourTest {
                 IntStream.range(0, 10_001)
                         .mapToObj(partition -> commit("g", topic, partition, 1))
                         .toList()));
-        assertThat(Wait.result(groups.expireOffsets(held, Duration.ZERO))).isEmpty();
+        assertThat(Wait.result(groups.expireOffsets(held, OffsetRetention.of(Duration.ZERO))))
+                .isEmpty();
         assertThat(offsetsOf("g")).hasSize(1);
-        assertThat(Wait.result(groups.expireOffsets(held, Duration.ZERO))).containsExactly("g");
+        assertThat(Wait.result(groups.expireOffsets(held, OffsetRetention.of(Duration.ZERO))))
+                .containsExactly("g");
     }
 
     // Fencing
@@ -189,7 +192,7 @@ class PostgresGroupBehaviourTest {
             committer.setAutoCommit(false);
             statement.execute("UPDATE rowlock.committed_offset SET committed_offset = 2,"
                     + " committed_at = clock_timestamp() WHERE partition_index = 0");
-            assertThat(Wait.result(groups.expireOffsets(held, Duration.ofDays(1))))
+            assertThat(Wait.result(groups.expireOffsets(held, OffsetRetention.of(Duration.ofDays(1)))))
                     .isEmpty();
             committer.commit();
         }
@@ -206,7 +209,7 @@ class PostgresGroupBehaviourTest {
             committer.setAutoCommit(false);
             statement.execute(
                     "SELECT 1 FROM rowlock.coordinator_slot WHERE slot = " + CoordinatorSlots.of("g") + " FOR SHARE");
-            CompletionStage<Set<String>> expiry = groups.expireOffsets(held, Duration.ofDays(1));
+            CompletionStage<Set<String>> expiry = groups.expireOffsets(held, OffsetRetention.of(Duration.ofDays(1)));
             awaitWaiting(1);
             statement.execute("INSERT INTO rowlock.committed_offset VALUES ('g', '" + topic
                     + "', 0, 1, -1, '', clock_timestamp())");

@@ -79,7 +79,10 @@ public final class TestDatabase {
 
     /** As if that much time had passed since groups changed and offsets were committed or accepted. */
     public static void ageGroups(DataSource dataSource, Duration time) {
-        age(dataSource, time, "UPDATE rowlock.consumer_group SET phase_since = phase_since - ?");
+        age(
+                dataSource,
+                time,
+                "UPDATE rowlock.consumer_group SET phase_since = phase_since - ?, created_at = created_at - ?");
         age(
                 dataSource,
                 time,

@@ -3,6 +3,7 @@ package io.rowlock.store.coordinator;
 import io.agroal.api.AgroalDataSource;
 import io.agroal.api.AgroalDataSource.FlushMode;
 import io.quarkus.agroal.DataSource;
+import io.rowlock.broker.config.broker.OffsetRetention;
 import io.rowlock.broker.consumer.ConsumerStore;
 import io.rowlock.broker.coordinator.store.CoordinatorStore;
 import io.rowlock.broker.coordinator.store.WriteValidator;
@@ -45,7 +46,6 @@ import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -213,7 +213,7 @@ public class PostgresCoordinatorStore implements CoordinatorStore {
     }
 
     @Override
-    public CompletionStage<Set<String>> expireOffsets(Map<Integer, Long> held, Duration retention) {
+    public CompletionStage<Set<String>> expireOffsets(Map<Integer, Long> held, OffsetRetention retention) {
         recent.forgetAll();
         return others.callOnce(() -> {
             // Positions have no slot, so the holder of one slot purges them all.
@@ -229,7 +229,7 @@ public class PostgresCoordinatorStore implements CoordinatorStore {
     }
 
     /** Expires one slot, so that commits wait only briefly. */
-    private List<String> expire(int slot, long epoch, Duration retention) throws SQLException {
+    private List<String> expire(int slot, long epoch, OffsetRetention retention) throws SQLException {
         boolean hasUnused = Sql.inAutoCommit(source, sql -> {
             OffsetRows.expire(sql, slot, epoch, retention);
             return GroupRows.hasUnused(sql, slot);

@@ -43,6 +43,7 @@ public final class EpochGroupRows {
                 ON CONFLICT (group_id) DO UPDATE
                 SET phase_since = CASE WHEN g.phase = excluded.phase THEN g.phase_since ELSE clock_timestamp() END,
                     leader = NULL,
+                    %4$s,
                     %1$s
             ), members AS MATERIALIZED (
                 SELECT g.group_id AS of_group, m.*
@@ -68,7 +69,11 @@ public final class EpochGroupRows {
                 SET %3$s
             )
             SELECT slot FROM owned
-            """.formatted(setIfChanged("g", GROUP_COLUMNS), MEMBER_COLUMNS, setIfChanged("m", MEMBER_COLUMNS));
+            """.formatted(
+                            setIfChanged("g", GROUP_COLUMNS),
+                            MEMBER_COLUMNS,
+                            setIfChanged("m", MEMBER_COLUMNS),
+                            GroupRows.SET_REUSED.formatted("g"));
 
     private static final String LOAD = """
             SELECT

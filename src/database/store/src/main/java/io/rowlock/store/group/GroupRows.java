@@ -28,6 +28,14 @@ import javax.sql.DataSource;
 /** The SQL that loads and deletes groups with their members. */
 public final class GroupRows {
 
+    /**
+     * Sets {@code is_reused} in an upsert of groups, given the alias of the stored row. The first member raises the generation to 1, so
+     * an empty group with a higher one has had members.
+     */
+    static final String SET_REUSED = """
+            is_reused = %1$s.is_reused OR (%1$s.phase = 'Empty' AND excluded.phase <> 'Empty'
+                AND (%1$s.generation > 1 OR EXISTS (SELECT FROM rowlock.committed_offset AS o WHERE o.group_id = %1$s.group_id)))""";
+
     private static final Map<String, ClassicGroupState> PHASES = Arrays.stream(ClassicGroupState.values())
             .collect(Collectors.toMap(ClassicGroupState::displayName, Function.identity()));
 

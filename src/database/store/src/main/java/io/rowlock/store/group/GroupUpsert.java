@@ -40,6 +40,7 @@ public final class GroupUpsert {
                 SET phase = excluded.phase,
                     phase_since = CASE WHEN kept.phase = excluded.phase THEN kept.phase_since ELSE clock_timestamp() END,
                     protocol_type = excluded.protocol_type,
+                    %s,
                     generation = excluded.generation,
                     protocol = excluded.protocol,
                     leader = excluded.leader,
@@ -93,7 +94,7 @@ public final class GroupUpsert {
                 WHERE kept.* IS DISTINCT FROM excluded.*
             )
             SELECT slot FROM owned
-            """;
+            """.formatted(GroupRows.SET_REUSED.formatted("kept"));
 
     private record Subscription(int group, String topic) {}
 

@@ -1,8 +1,9 @@
 package io.rowlock.store.group;
 
+import io.rowlock.broker.config.broker.OffsetRetention;
+import io.rowlock.broker.consumer.TemporaryGroups;
 import io.rowlock.broker.coordinator.store.group.CommittedOffset;
 import io.rowlock.broker.coordinator.store.group.CommittedOffsetQuery;
-import io.rowlock.broker.coordinator.store.group.LibraryOffsets;
 import io.rowlock.broker.coordinator.store.group.OffsetCopy;
 import io.rowlock.broker.coordinator.store.group.OffsetKey;
 import io.rowlock.broker.coordinator.store.slot.StoredText;
@@ -68,8 +69,7 @@ public final class OffsetRows {
      * <p>It also keeps an offset whose partition has a pending one. After an abort, the group would otherwise have no
      * offset. After a commit, the pending offset could replace one that was accepted later.
      *
-     * <p>One offset of {@link LibraryOffsets} keeps all of its group and topic, because a quiet partition may have an older commit.
-     * The groups that a topic's retention waits for keep their offsets in it.
+     * <p>The groups that a topic's {@code retention.consumers} names keep their offsets in it.
      */
     private static final String EXPIRE =
             SlotRows.OWNED + """
@@ -77,12 +77,21 @@ public final class OffsetRows {
                 SELECT o.group_id, o.topic_id, o.partition_index
                 FROM owned
                 JOIN rowlock.consumer_group AS g USING (slot)
+                CROSS JOIN LATERAL (
+                    SELECT CASE WHEN g.group_id ~ '%s' THEN given.temporary
+                        WHEN g.is_reused OR g.group_id !~ '%s' THEN given.permanent
+                        WHEN greatest(g.phase_since, (SELECT max(committed_at) FROM rowlock.committed_offset WHERE group_id = g.group_id))
+                            >= g.created_at + given.temporary * interval '1 millisecond' THEN given.permanent
+                        ELSE given.temporary
+                    END AS millis
+                    FROM (VALUES (?::bigint, ?::bigint)) AS given (permanent, temporary) OFFSET 0
+                ) AS of_group
                 JOIN rowlock.committed_offset AS o USING (group_id)
                 JOIN rowlock.topic AS t USING (topic_id)
                 CROSS JOIN LATERAL (
                     SELECT coalesce(
                         o.expires_at - o.committed_at,
-                        greatest(?, CASE WHEN o.copied_at = o.committed_at THEN ? END) * interval '1 millisecond') AS time
+                        greatest(of_group.millis, CASE WHEN o.copied_at = o.committed_at THEN ? END) * interval '1 millisecond') AS time
                 ) AS retention
                 WHERE o.committed_at + retention.time <= clock_timestamp()
                   AND CASE g.phase
@@ -94,10 +103,6 @@ public final class OffsetRows {
                       SELECT FROM rowlock.consumer_position AS p
                       WHERE (p.group_id, p.topic_id, p.partition_index) = (o.group_id, o.topic_id, o.partition_index)
                         AND p.ordinary_reset_at < o.reset_at)
-                  AND NOT EXISTS (
-                      SELECT FROM rowlock.committed_offset AS m
-                      WHERE (m.group_id, m.topic_id) = (o.group_id, o.topic_id) AND %s <> ''
-                          AND greatest(m.committed_at, g.phase_since) > statement_timestamp() - interval '%s days')
                   AND NOT EXISTS (
                       SELECT FROM rowlock.pending_offset AS p
                       WHERE (p.group_id, p.topic_id, p.partition_index) = (o.group_id, o.topic_id, o.partition_index))
@@ -114,7 +119,7 @@ public final class OffsetRows {
             WHERE o.group_id = e.group_id
               AND o.topic_id = e.topic_id
               AND o.partition_index = e.partition_index
-            """.formatted(FirstOffsetRows.MARK, LibraryOffsets.RETENTION_MIN.toDays());
+            """.formatted(TemporaryGroups.TOOL_ID, TemporaryGroups.GENERATED_ID);
 
     private OffsetRows() {}
 
@@ -190,7 +195,12 @@ public final class OffsetRows {
                 row.getBoolean(7));
     }
 
-    public static void expire(Sql sql, int slot, long epoch, Duration retention) {
-        sql.update(EXPIRE, SlotRows.epochs(Map.of(slot, epoch)), millis(retention), millis(OffsetCopy.RETENTION_MIN));
+    public static void expire(Sql sql, int slot, long epoch, OffsetRetention retention) {
+        sql.update(
+                EXPIRE,
+                SlotRows.epochs(Map.of(slot, epoch)),
+                millis(retention.permanent()),
+                millis(retention.temporary()),
+                millis(OffsetCopy.RETENTION_MIN));
     }
 }

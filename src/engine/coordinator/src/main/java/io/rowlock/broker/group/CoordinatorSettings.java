@@ -2,6 +2,7 @@ package io.rowlock.broker.group;
 
 import io.rowlock.broker.config.BrokerSettings;
 import io.rowlock.broker.config.broker.GroupValues;
+import io.rowlock.broker.config.broker.OffsetRetention;
 import io.rowlock.broker.config.group.GroupDefaults;
 import io.rowlock.broker.group.classic.ClassicGroupSettings;
 import java.time.Duration;
@@ -21,7 +22,7 @@ public record CoordinatorSettings(
         ClassicGroupSettings groups,
         Supplier<GroupDefaults> defaults,
         Duration commitTimeout,
-        Duration offsetsRetention,
+        OffsetRetention offsetsRetention,
         Duration retentionCheckInterval,
         long memoryBytes) {
 
@@ -38,7 +39,7 @@ public record CoordinatorSettings(
                         values.sizeMax()),
                 () -> settings.get().groupDefaults(),
                 Duration.ofMillis(values.commitTimeoutMs()),
-                Duration.ofMinutes(values.offsetsRetentionMinutes()),
+                values.offsetsRetention(),
                 Duration.ofMillis(values.retentionCheckIntervalMs()),
                 Runtime.getRuntime().maxMemory() / HEAP_DIVISOR);
     }

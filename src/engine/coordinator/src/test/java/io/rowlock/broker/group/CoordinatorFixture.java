@@ -9,6 +9,7 @@ import io.rowlock.broker.cluster.store.NodeRegistration;
 import io.rowlock.broker.cluster.store.PollHints;
 import io.rowlock.broker.cluster.store.RegistrationResult.Registered;
 import io.rowlock.broker.config.BrokerSettings;
+import io.rowlock.broker.config.broker.OffsetRetention;
 import io.rowlock.broker.coordinator.memory.InMemoryCoordinatorStore;
 import io.rowlock.broker.coordinator.queue.OperationQueue;
 import io.rowlock.broker.coordinator.slot.CoordinatorCluster;
@@ -79,7 +80,7 @@ final class CoordinatorFixture {
             new ClassicGroupSettings(Duration.ZERO, Duration.ofSeconds(6), Duration.ofMinutes(30), Integer.MAX_VALUE),
             BrokerSettings.DEFAULTS::groupDefaults,
             COMMIT_TIMEOUT,
-            RETENTION,
+            OffsetRetention.of(RETENTION),
             EXPIRY_INTERVAL,
             Long.MAX_VALUE);
 

@@ -3,6 +3,7 @@ package io.rowlock.broker.group;
 import io.rowlock.broker.cluster.store.MetadataUnavailableException;
 import io.rowlock.broker.cluster.store.StatementTimedOutException;
 import io.rowlock.broker.cluster.store.WriteSequence;
+import io.rowlock.broker.config.broker.OffsetRetention;
 import io.rowlock.broker.consumer.ConsumerStore;
 import io.rowlock.broker.coordinator.store.CoordinatorStore;
 import io.rowlock.broker.coordinator.store.InterceptedShareStateStore;
@@ -22,7 +23,6 @@ import io.rowlock.broker.coordinator.store.transaction.RestoredTransaction;
 import io.rowlock.broker.coordinator.store.transaction.TransactionSnapshot;
 import io.rowlock.broker.coordinator.store.transaction.TransactionStore;
 import io.rowlock.broker.coordinator.store.transaction.TransactionalOffsets;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -288,7 +288,7 @@ final class FaultyGroupStore implements CoordinatorStore {
     }
 
     @Override
-    public CompletionStage<Set<String>> expireOffsets(Map<Integer, Long> held, Duration retention) {
+    public CompletionStage<Set<String>> expireOffsets(Map<Integer, Long> held, OffsetRetention retention) {
         return through(control, "expire", () -> store.expireOffsets(held, retention));
     }
 

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rowlock.broker.config.SettingValue.Candidate;
 import io.rowlock.broker.config.broker.GroupValues;
+import io.rowlock.broker.config.broker.OffsetRetention;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -70,7 +72,15 @@ class BrokerSettingsTest {
         assertThat(settings.maxRequestPartitionSizeLimit()).isEqualTo(2000);
         assertThat(settings.producerIdExpirationMs()).isEqualTo(86_400_000);
         assertThat(settings.groups())
-                .isEqualTo(new GroupValues(3_000, 6_000, 1_800_000, Integer.MAX_VALUE, 5_000, 10_080, 600_000, 4_096));
+                .isEqualTo(new GroupValues(
+                        3_000,
+                        6_000,
+                        1_800_000,
+                        Integer.MAX_VALUE,
+                        5_000,
+                        new OffsetRetention(Duration.ofDays(365), Duration.ofDays(7)),
+                        600_000,
+                        4_096));
     }
 
     @Test

@@ -32,6 +32,8 @@ class KafkaSettingsTest {
 
     /** With Kafka's defaults, a queue would give records up, and one disk would have the only copy. */
     private static final Map<String, String> OWN_DEFAULTS = Map.of(
+            "offsets.retention.minutes",
+            "525600",
             "default.replication.factor",
             "3",
             "min.insync.replicas",

@@ -1,6 +1,7 @@
 package io.rowlock.broker.simulation;
 
 import io.rowlock.broker.cluster.store.WriteSequence;
+import io.rowlock.broker.config.broker.OffsetRetention;
 import io.rowlock.broker.consumer.ConsumerId;
 import io.rowlock.broker.consumer.ConsumerProgress;
 import io.rowlock.broker.consumer.ConsumerStatus;
@@ -22,7 +23,6 @@ import io.rowlock.broker.coordinator.store.transaction.RestoredTransaction;
 import io.rowlock.broker.coordinator.store.transaction.TransactionSnapshot;
 import io.rowlock.broker.coordinator.store.transaction.TransactionStore;
 import io.rowlock.broker.coordinator.store.transaction.TransactionalOffsets;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -102,7 +102,7 @@ record SimGroupStore(CoordinatorStore store, SimStoreConnection line, StoreResto
     }
 
     @Override
-    public CompletionStage<Set<String>> expireOffsets(Map<Integer, Long> held, Duration retention) {
+    public CompletionStage<Set<String>> expireOffsets(Map<Integer, Long> held, OffsetRetention retention) {
         return line.call(() -> store.expireOffsets(held, retention));
     }
 

@@ -1,5 +1,6 @@
 package io.rowlock.store.group.model;
 
+import io.rowlock.broker.config.broker.OffsetRetention;
 import io.rowlock.broker.coordinator.memory.InMemoryCoordinatorStore;
 import io.rowlock.broker.coordinator.store.group.CommittedOffsetQuery;
 import io.rowlock.broker.coordinator.store.group.OffsetCommit;
@@ -96,7 +97,8 @@ final class OffsetCalls {
         InMemoryCoordinatorStore.Contents before = stores.contents();
         Set<String> deleted = stores.write(
                         "expireOffsets after " + retention + " holding " + held,
-                        store -> Wait.result(store.groups().expireOffsets(store.epochs(held), retention)))
+                        store -> Wait.result(
+                                store.groups().expireOffsets(store.epochs(held), OffsetRetention.of(retention))))
                 .orElseThrow();
         Set<OffsetKey> committed =
                 before.offsets().stream().map(OffsetCommit::key).collect(Collectors.toSet());

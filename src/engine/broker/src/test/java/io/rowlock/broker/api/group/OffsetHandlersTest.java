@@ -13,6 +13,7 @@ import io.rowlock.broker.cluster.store.NewTopic;
 import io.rowlock.broker.cluster.store.NodeRegistration;
 import io.rowlock.broker.cluster.store.RegistrationResult.Registered;
 import io.rowlock.broker.config.BrokerSettings;
+import io.rowlock.broker.config.broker.OffsetRetention;
 import io.rowlock.broker.coordinator.memory.InMemoryCoordinatorStore;
 import io.rowlock.broker.coordinator.store.group.CommittedOffsetQuery;
 import io.rowlock.broker.coordinator.store.slot.SlotGrant;
@@ -332,7 +333,7 @@ class OffsetHandlersTest {
                 .isZero();
         time.advance(Duration.ofMillis(1_500));
         Map<Integer, Long> held = SlotGrant.epochs(join(groups.acquireSlots(1, brokerEpoch)));
-        join(groups.expireOffsets(held, Duration.ofDays(7)));
+        join(groups.expireOffsets(held, OffsetRetention.of(Duration.ofDays(7))));
         assertThat(join(groups.fetchOffsets(List.of(new CommittedOffsetQuery("g", null))))
                         .get(0))
                 .hasSize(left);
@@ -347,7 +348,8 @@ class OffsetHandlersTest {
         commit("g", 9, -1, metadata.image());
         Map<Integer, Long> held = SlotGrant.epochs(join(groups.acquireSlots(1, brokerEpoch)));
 
-        assertThat(join(groups.expireOffsets(held, Duration.ZERO))).containsExactly("g");
+        assertThat(join(groups.expireOffsets(held, OffsetRetention.of(Duration.ZERO))))
+                .containsExactly("g");
         assertThat(join(groups.fetchOffsets(List.of(new CommittedOffsetQuery("rowlock-redrive.orders", null))))
                         .get(0))
                 .hasSize(1);

@@ -4,12 +4,15 @@ import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.cluster.memory.InMemoryMetadataStore;
 import io.rowlock.broker.cluster.rules.RollbackCheck;
 import io.rowlock.broker.cluster.undo.SavedOffset;
+import io.rowlock.broker.config.broker.OffsetRetention;
 import io.rowlock.broker.config.topic.RetentionConsumers;
 import io.rowlock.broker.consumer.ConsumerStore;
+import io.rowlock.broker.consumer.TemporaryGroups;
 import io.rowlock.broker.coordinator.store.CoordinatorStore;
 import io.rowlock.broker.coordinator.store.WriteValidator;
 import io.rowlock.broker.coordinator.store.group.CommittedOffset;
 import io.rowlock.broker.coordinator.store.group.CommittedOffsetQuery;
+import io.rowlock.broker.coordinator.store.group.EpochGroupSnapshot;
 import io.rowlock.broker.coordinator.store.group.EpochGroupWrite;
 import io.rowlock.broker.coordinator.store.group.GroupSnapshot;
 import io.rowlock.broker.coordinator.store.group.GroupType;
@@ -68,7 +71,7 @@ public final class InMemoryCoordinatorStore implements CoordinatorStore {
 
     private record Slot(int nodeId, long brokerEpoch, SlotGrant grant) {}
 
-    private record Group(StoredGroup snapshot, long phaseSinceNanos) {}
+    private record Group(StoredGroup snapshot, long phaseSinceNanos, long createdAtNanos, boolean isReused) {}
 
     private final InMemoryMetadataStore metadata;
     private final Clock clock;
@@ -332,7 +335,22 @@ public final class InMemoryCoordinatorStore implements CoordinatorStore {
         long since = before != null && before.snapshot().stateName().equals(group.stateName())
                 ? before.phaseSinceNanos()
                 : clock.monotonicNanos();
-        groups.put(group.groupId(), new Group(group, since));
+        long createdAt = before == null ? since : before.createdAtNanos();
+        groups.put(group.groupId(), new Group(group, since, createdAt, before != null && isReused(before, group)));
+    }
+
+    private boolean isReused(Group before, StoredGroup next) {
+        StoredGroup last = before.snapshot();
+        int generation =
+                last instanceof EpochGroupSnapshot epochs ? epochs.groupEpoch() : ((GroupSnapshot) last).generation();
+        boolean hasOffsets = offsetsOf(last.groupId()).stream()
+                .anyMatch(each -> hasTopic(each.offset().topicId()));
+        return before.isReused() || (last.isEmpty() && !next.isEmpty() && (generation > 1 || hasOffsets));
+    }
+
+    boolean isReused(String groupId) {
+        Group group = groups.get(groupId);
+        return group != null && group.isReused();
     }
 
     @Override
@@ -492,7 +510,7 @@ public final class InMemoryCoordinatorStore implements CoordinatorStore {
     }
 
     @Override
-    public CompletionStage<Set<String>> expireOffsets(Map<Integer, Long> held, Duration retention) {
+    public CompletionStage<Set<String>> expireOffsets(Map<Integer, Long> held, OffsetRetention retention) {
         return inTransaction(() -> {
             Set<Integer> lost = lost(held);
             Set<String> deleted = new HashSet<>();
@@ -503,9 +521,10 @@ public final class InMemoryCoordinatorStore implements CoordinatorStore {
                     continue;
                 }
                 Map<OffsetKey, StoredOffset> ofGroup = offsets.getOrDefault(id, new HashMap<>());
+                Duration time = retentionOf(group, retention);
                 ofGroup.entrySet()
-                        .removeIf(each -> hasExpired(group, each.getValue(), retention)
-                                && !transactions.hasPending(each.getKey()));
+                        .removeIf(each ->
+                                hasExpired(group, each.getValue(), time) && !transactions.hasPending(each.getKey()));
                 if (ofGroup.isEmpty()
                         && group.snapshot().isEmpty()
                         && group.snapshot().type() != GroupType.SHARE
@@ -519,6 +538,18 @@ public final class InMemoryCoordinatorStore implements CoordinatorStore {
         });
     }
 
+    private Duration retentionOf(Group group, OffsetRetention retention) {
+        String id = group.snapshot().groupId();
+        long lastUse = offsetsOf(id).stream()
+                .mapToLong(StoredOffset::committedAtNanos)
+                .reduce(group.phaseSinceNanos(), Math::max);
+        boolean hasLivedLong =
+                Duration.ofNanos(lastUse - group.createdAtNanos()).compareTo(retention.temporary()) >= 0;
+        return TemporaryGroups.isTemporary(id, group.isReused() || hasLivedLong)
+                ? retention.temporary()
+                : retention.permanent();
+    }
+
     private boolean hasExpired(Group group, StoredOffset stored, Duration nodesRetention) {
         TopicInfo topic = topic(stored.offset().topicId());
         if (topic == null) {
@@ -528,10 +559,7 @@ public final class InMemoryCoordinatorStore implements CoordinatorStore {
             return false;
         }
         Duration retention = stored.retentionOr(nodesRetention);
-        if (!LibraryOffsets.markOf(stored.offset().metadata()).isEmpty()
-                && !hasElapsed(stored.committedAtNanos(), LibraryOffsets.RETENTION_MIN)) {
-            return false;
-        }
+
         StoredGroup snapshot = group.snapshot();
         Set<String> subscribed = snapshot.subscribedTopics();
         return hasElapsed(stored.committedAtNanos(), retention)

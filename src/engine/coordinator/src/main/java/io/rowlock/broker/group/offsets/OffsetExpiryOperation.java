@@ -1,9 +1,9 @@
 package io.rowlock.broker.group.offsets;
 
+import io.rowlock.broker.config.broker.OffsetRetention;
 import io.rowlock.broker.coordinator.queue.StoreOperation;
 import io.rowlock.broker.coordinator.store.CoordinatorStore;
 import io.rowlock.protocol.ErrorCode;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -13,13 +13,13 @@ import java.util.function.Consumer;
 /** Deletes the expired offsets of all groups in one slot. */
 public final class OffsetExpiryOperation extends StoreOperation {
 
-    private final Duration retention;
+    private final OffsetRetention retention;
     private final Consumer<Set<String>> callback;
     /** Written when the store completes, before the owner reads it. */
     private Set<String> deletedGroups = Set.of();
 
     /** @param callback receives the ids of the deleted groups; none if the store failed */
-    public OffsetExpiryOperation(int slot, Duration retention, Consumer<Set<String>> callback) {
+    public OffsetExpiryOperation(int slot, OffsetRetention retention, Consumer<Set<String>> callback) {
         super("", slot, NO_DEADLINE);
         this.retention = retention;
         this.callback = callback;

@@ -8,6 +8,7 @@ import static io.rowlock.broker.coordinator.store.GroupStoreFixture.stable;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.broker.cluster.store.NewPartitions;
+import io.rowlock.broker.config.broker.OffsetRetention;
 import io.rowlock.broker.coordinator.store.group.CommittedOffset;
 import io.rowlock.broker.coordinator.store.group.CommittedOffsetQuery;
 import io.rowlock.broker.coordinator.store.group.GroupSnapshot;
@@ -237,7 +238,7 @@ public interface CommittedOffsetContract extends GroupStoreFixture {
                 () -> groups().commitOffsets(held, List.of(other, same, other)),
                 () -> groups().deleteOffsets(held, List.of(same.key())),
                 () -> groups().deleteGroups(held, Set.of("g")),
-                () -> groups().expireOffsets(held, Duration.ZERO));
+                () -> groups().expireOffsets(held, OffsetRetention.of(Duration.ZERO)));
         for (Supplier<CompletionStage<?>> change : changes) {
             Wait.result(change.get());
             Wait.result(groups().commitOffsets(held, List.of(same)));

@@ -7,6 +7,7 @@ import static io.rowlock.broker.coordinator.store.group.OffsetCopy.Outcome.STALE
 import static io.rowlock.broker.coordinator.store.group.OffsetCopy.Outcome.STORED;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rowlock.broker.config.broker.OffsetRetention;
 import io.rowlock.broker.coordinator.store.group.CommittedOffset;
 import io.rowlock.broker.coordinator.store.group.GroupSnapshot;
 import io.rowlock.broker.coordinator.store.group.OffsetCommit;
@@ -95,7 +96,7 @@ public interface CopiedOffsetContract extends GroupStoreFixture {
                 .containsExactly(COMMITTED_LOCALLY);
         assertThat(store(held, new OffsetCopy("g", offsets, 1, Map.of(topic, inTheFarFuture))))
                 .containsExactly(STORED);
-        Wait.result(groups().expireOffsets(held, RETENTION));
+        Wait.result(groups().expireOffsets(held, OffsetRetention.of(RETENTION)));
         assertThat(offsetsOf("g")).containsExactly(committed(topic, 0, 8));
     }
 
@@ -118,9 +119,11 @@ public interface CopiedOffsetContract extends GroupStoreFixture {
         for (int hour = 0; hour < 3; hour++) {
             store(held, copy(hour, commit("g", topic, 0, 1)));
             elapse(Duration.ofMinutes(70));
-            assertThat(Wait.result(groups().expireOffsets(held, retention))).isEmpty();
+            assertThat(Wait.result(groups().expireOffsets(held, OffsetRetention.of(retention))))
+                    .isEmpty();
         }
         elapse(Duration.ofHours(1));
-        assertThat(Wait.result(groups().expireOffsets(held, retention))).containsExactly("g");
+        assertThat(Wait.result(groups().expireOffsets(held, OffsetRetention.of(retention))))
+                .containsExactly("g");
     }
 }

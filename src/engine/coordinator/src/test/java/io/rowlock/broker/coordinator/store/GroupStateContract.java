@@ -9,6 +9,7 @@ import static io.rowlock.broker.coordinator.store.GroupStoreFixture.slots;
 import static io.rowlock.broker.coordinator.store.GroupStoreFixture.stable;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rowlock.broker.config.broker.OffsetRetention;
 import io.rowlock.broker.coordinator.store.group.Bytes;
 import io.rowlock.broker.coordinator.store.group.ClassicGroupState;
 import io.rowlock.broker.coordinator.store.group.CommittedOffset;
@@ -80,7 +81,7 @@ public interface GroupStateContract extends GroupStoreFixture {
             Wait.result(groups().deleteOffsets(held, List.of(key)));
             assertThat(offsetsOf(odd)).isEmpty();
         }
-        assertThat(Wait.result(groups().expireOffsets(held, RETENTION)))
+        assertThat(Wait.result(groups().expireOffsets(held, OffsetRetention.of(RETENTION))))
                 .containsExactlyInAnyOrderElementsOf(oddTexts());
     }
 

@@ -5,6 +5,7 @@ import static io.rowlock.broker.coordinator.store.GroupStoreFixture.commit;
 import static io.rowlock.broker.coordinator.store.GroupStoreFixture.committed;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rowlock.broker.config.broker.OffsetRetention;
 import io.rowlock.broker.coordinator.store.group.OffsetCommit;
 import io.rowlock.broker.coordinator.store.group.OffsetKey;
 import io.rowlock.broker.coordinator.store.transaction.ProducerEpochs;
@@ -28,10 +29,12 @@ public interface PendingOffsetExpiryContract extends GroupStoreFixture {
         Wait.result(groups().commitOffsets(held, List.of(commit("g", topic, 0, 1), commit("g", topic, 1, 2))));
         elapse(RETENTION);
         begin(held, commit("g", topic, 0, 10));
-        assertThat(Wait.result(groups().expireOffsets(held, RETENTION))).isEmpty();
+        assertThat(Wait.result(groups().expireOffsets(held, OffsetRetention.of(RETENTION))))
+                .isEmpty();
         write(held, TransactionState.PREPARE_ABORT);
         assertThat(offsetsOf("g")).containsExactly(committed(topic, 0, 1));
-        assertThat(Wait.result(groups().expireOffsets(held, RETENTION))).containsExactly("g");
+        assertThat(Wait.result(groups().expireOffsets(held, OffsetRetention.of(RETENTION))))
+                .containsExactly("g");
     }
 
     @Test
@@ -41,7 +44,8 @@ public interface PendingOffsetExpiryContract extends GroupStoreFixture {
         begin(held, commit("g", topic, 0, 10));
         Wait.result(groups().commitOffsets(held, List.of(commit("g", topic, 0, 20))));
         elapse(RETENTION);
-        assertThat(Wait.result(groups().expireOffsets(held, RETENTION))).isEmpty();
+        assertThat(Wait.result(groups().expireOffsets(held, OffsetRetention.of(RETENTION))))
+                .isEmpty();
         write(held, TransactionState.PREPARE_COMMIT);
         assertThat(offsetsOf("g")).containsExactly(committed(topic, 0, 20));
     }
@@ -53,9 +57,11 @@ public interface PendingOffsetExpiryContract extends GroupStoreFixture {
         begin(held, commit("g", topic, 0, 10));
         elapse(RETENTION.minus(MOMENT));
         write(held, TransactionState.PREPARE_COMMIT);
-        assertThat(Wait.result(groups().expireOffsets(held, RETENTION))).isEmpty();
+        assertThat(Wait.result(groups().expireOffsets(held, OffsetRetention.of(RETENTION))))
+                .isEmpty();
         elapse(MOMENT);
-        assertThat(Wait.result(groups().expireOffsets(held, RETENTION))).containsExactly("g");
+        assertThat(Wait.result(groups().expireOffsets(held, OffsetRetention.of(RETENTION))))
+                .containsExactly("g");
     }
 
     @Test
@@ -64,7 +70,8 @@ public interface PendingOffsetExpiryContract extends GroupStoreFixture {
         Map<Integer, Long> held = held();
         begin(held, commit("g", topic, 0, 10));
         Wait.result(metadata().deleteTopics(List.of(topic)));
-        assertThat(Wait.result(groups().expireOffsets(held, RETENTION))).containsExactly("g");
+        assertThat(Wait.result(groups().expireOffsets(held, OffsetRetention.of(RETENTION))))
+                .containsExactly("g");
         write(held, TransactionState.PREPARE_COMMIT);
         assertThat(allGroups()).isEmpty();
     }

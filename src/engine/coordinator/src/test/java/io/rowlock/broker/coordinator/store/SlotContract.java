@@ -14,6 +14,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.broker.cluster.store.LastSeenInMemory;
 import io.rowlock.broker.cluster.store.LeadershipStore;
+import io.rowlock.broker.config.broker.OffsetRetention;
 import io.rowlock.broker.coordinator.store.group.GroupSnapshot;
 import io.rowlock.broker.coordinator.store.group.OffsetCommit;
 import io.rowlock.broker.coordinator.store.group.OffsetKey;
@@ -315,9 +316,11 @@ public interface SlotContract extends GroupStoreFixture {
 
         Wait.result(groups().writeGroups(held, List.of(emptied(kept))));
         elapse(RETENTION);
-        assertThat(Wait.result(groups().expireOffsets(stale, RETENTION))).isEmpty();
+        assertThat(Wait.result(groups().expireOffsets(stale, OffsetRetention.of(RETENTION))))
+                .isEmpty();
         assertThat(offsetsOf(kept)).hasSize(1);
-        assertThat(Wait.result(groups().expireOffsets(held, RETENTION))).containsExactly(kept);
+        assertThat(Wait.result(groups().expireOffsets(held, OffsetRetention.of(RETENTION))))
+                .containsExactly(kept);
     }
 
     @Test

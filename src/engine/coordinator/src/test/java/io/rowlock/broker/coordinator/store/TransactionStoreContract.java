@@ -11,6 +11,7 @@ import io.rowlock.broker.cluster.store.NewTopic;
 import io.rowlock.broker.cluster.store.NodeRegistration;
 import io.rowlock.broker.cluster.store.RegistrationResult;
 import io.rowlock.broker.cluster.store.WriteSequence;
+import io.rowlock.broker.config.broker.OffsetRetention;
 import io.rowlock.broker.coordinator.store.group.CommittedOffset;
 import io.rowlock.broker.coordinator.store.group.CommittedOffsetQuery;
 import io.rowlock.broker.coordinator.store.group.OffsetCommit;
@@ -201,7 +202,8 @@ public abstract class TransactionStoreContract {
     @Test
     void pendingOffsetsPreventExpiryButGoWithADeletion() {
         begin(1, 10);
-        assertThat(Wait.result(groups().expireOffsets(held, Duration.ZERO))).isEmpty();
+        assertThat(Wait.result(groups().expireOffsets(held, OffsetRetention.of(Duration.ZERO))))
+                .isEmpty();
         Wait.result(groups().deleteGroups(held, Set.of("g")));
         write(1, TransactionState.PREPARE_COMMIT);
         assertThat(fetch()).isEmpty();

@@ -122,10 +122,11 @@ public final class BrokerConfigs {
 
     // Groups
 
-    public static final Setting OFFSETS_RETENTION_MINUTES = Setting.named("offsets.retention.minutes", INT, "10080")
+    public static final Setting OFFSETS_RETENTION_MINUTES = Setting.named("offsets.retention.minutes", INT, "525600")
             .validatedBy(atLeast(1))
             .importance(HIGH)
-            .documented("How long the committed offsets of a group without members are retained, in minutes.");
+            .documented("How long the committed offsets of a group without members are retained, in minutes."
+                    + " Unless this is set, those of a temporary group are retained for only 7 days.");
 
     public static final Setting OFFSETS_RETENTION_CHECK_INTERVAL_MS = Setting.named(
                     "offsets.retention.check.interval.ms", LONG, "600000")

@@ -15,7 +15,7 @@ public record GroupValues(
         int sessionTimeoutMaxMs,
         int sizeMax,
         int commitTimeoutMs,
-        int offsetsRetentionMinutes,
+        OffsetRetention offsetsRetention,
         long retentionCheckIntervalMs,
         int offsetMetadataMax) {
 
@@ -26,7 +26,7 @@ public record GroupValues(
                 layers.intOf(BrokerConfigs.GROUP_MAX_SESSION_TIMEOUT_MS),
                 layers.intOf(BrokerConfigs.GROUP_MAX_SIZE),
                 layers.intOf(BrokerConfigs.OFFSETS_COMMIT_TIMEOUT_MS),
-                layers.intOf(BrokerConfigs.OFFSETS_RETENTION_MINUTES),
+                OffsetRetention.read(layers),
                 Math.min(DURATION_MS_MAX, layers.longOf(BrokerConfigs.OFFSETS_RETENTION_CHECK_INTERVAL_MS)),
                 layers.intOf(BrokerConfigs.OFFSET_METADATA_MAX_BYTES));
     }

@@ -9,7 +9,7 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /**
- * The metadata of this client's commits, where the application gives none. Rowlock keeps marked offsets for a year, and across a
+ * The metadata of this client's commits, where the application gives none. Rowlock keeps marked offsets across a
  * re-creation of their topic. The mark also tells a later consumer whether the group has skipped the topic's history.
  */
 public final class CommitMarks {

@@ -1,6 +1,6 @@
 package io.rowlock.broker.coordinator.store.group;
 
-import java.time.Duration;
+import io.rowlock.broker.config.broker.OffsetRetention;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -58,12 +58,12 @@ public interface GroupStore {
      * one call deletes, and leave the rest to the next call.
      *
      *
-     * <p>An offset expires {@code retention} after its commit, unless the commit gave its own retention (KIP-211). An
+     * <p>An offset expires the group's {@code retention} after its commit, unless the commit gave its own retention (KIP-211). An
      * empty group with a protocol type must also have been empty for that long. A group with members must be stable and
      * not subscribe to the topic. An offset does not expire while its partition has a pending offset, or
      * while the topic's {@code retention.consumers} names its group.
      */
-    CompletionStage<Set<String>> expireOffsets(Map<Integer, Long> held, Duration retention);
+    CompletionStage<Set<String>> expireOffsets(Map<Integer, Long> held, OffsetRetention retention);
 
     /**
      * The result of {@link #commitOffsets}.

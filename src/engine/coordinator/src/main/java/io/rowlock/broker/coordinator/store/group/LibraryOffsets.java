@@ -1,8 +1,6 @@
 package io.rowlock.broker.coordinator.store.group;
 
-import java.time.Duration;
-
-/** Recognizes the commits of Rowlock's libraries by their metadata. Without its offsets, such a group would start at the end again. */
+/** Recognizes the commits of Rowlock's libraries by their metadata. Their groups get the first offsets of a re-created topic. */
 public final class LibraryOffsets {
 
     /** Of an exactly-once consumer, which takes any other metadata for an operator's reset. */
@@ -13,8 +11,6 @@ public final class LibraryOffsets {
 
     /** Begins the metadata of a commit with acknowledged records behind it. */
     public static final String RANGES_PREFIX = "rowlock:";
-
-    public static final Duration RETENTION_MIN = Duration.ofDays(365);
 
     private LibraryOffsets() {}
 
