@@ -238,7 +238,7 @@ public final class Broker {
                 telemetry.clients());
         this.shares = new ShareAssembly(context, coordinators, autoCreation);
         this.features = List.of(
-                new RecordAssembly(context, coordinators, fetchSessionBytesMax),
+                new RecordAssembly(context, coordinators, consumers, fetchSessionBytesMax),
                 topics,
                 new ClusterAssembly(context, description),
                 coordinators,

@@ -35,7 +35,7 @@ public record PostgresConsumerStore(DataSource source, StoreThreads threads) imp
                 (group_id, topic_id) IN (SELECT group_id, topic_id FROM rowlock.consumer_position WHERE topic_id = ANY (?) AND next_offset IS NOT NULL),
                 array_agg(partition_index) FILTER (WHERE next_offset >= 0), array_agg(next_offset) FILTER (WHERE next_offset >= 0),
                 bool_or(has_members), coalesce(floor(extract(epoch FROM max(committed_at)) * 1000)::bigint, -1), sum(completed)::bigint,
-                sum(count(*)) OVER ()
+                sum(count(*)) OVER (), group_id IN (SELECT group_id FROM rowlock.consumer_group WHERE is_reused)
             FROM (
                 SELECT topic_id, group_id, false AS is_queue, partition_index, committed_offset AS next_offset, false AS has_members,
                     committed_at, 0 AS completed
@@ -81,7 +81,8 @@ public record PostgresConsumerStore(DataSource source, StoreThreads threads) imp
                 kind,
                 kind == ConsumerKind.POSITION ? OutboxSource.CLUSTER : "");
         return ConsumerProgress.of(
-                id, ProgressColumns.offsets(row, 5), row.getBoolean(7), row.getLong(8), row.getLong(9));
+                        id, ProgressColumns.offsets(row, 5), row.getBoolean(7), row.getLong(8), row.getLong(9))
+                .withReused(row.getBoolean(11));
     }
 
     @Override

@@ -7,7 +7,9 @@ import io.rowlock.broker.lag.ConsumerMonitor;
 import io.rowlock.broker.lag.ConsumerSurvey;
 import io.rowlock.broker.lag.DeadLetterMonitor;
 import io.rowlock.broker.lag.DescribeConsumersHandler;
+import io.rowlock.broker.lag.HoldRelease;
 import io.rowlock.broker.lag.OffsetInspector;
+import io.rowlock.broker.lag.OvertakenFetches;
 import io.rowlock.broker.lag.ProgressReader;
 import io.rowlock.broker.lag.RetentionHolds;
 import io.rowlock.broker.metrics.MetricSink;
@@ -23,7 +25,9 @@ public final class ConsumerAssembly implements FeatureAssembly {
     private final BrokerContext node;
     private final ConsumerSurvey survey;
     private final ConsumerMonitor monitor;
+    private final HoldRelease release;
     private final RetentionHolds holds;
+    private final OvertakenFetches overtaken;
     private final DeadLetterMonitor deadLetters;
 
     public ConsumerAssembly(BrokerContext node) {
@@ -41,13 +45,27 @@ public final class ConsumerAssembly implements FeatureAssembly {
                 node.clock(),
                 readers);
         this.monitor = new ConsumerMonitor(node.id(), survey, node.access(), node.scheduler());
-        this.holds = new RetentionHolds(node.partitions(), inspector, survey, node.scheduler());
+        PartitionServices services = node.partitionServices();
+        this.release = new HoldRelease(
+                node.id(),
+                node.partitions(),
+                services.diskReserve(),
+                survey,
+                services.retention()::makeRoom,
+                node.scheduler());
+        this.holds = new RetentionHolds(node.partitions(), inspector, release, survey, node.scheduler());
+        services.retention().prepareRoundsWith(holds::refresh);
+        this.overtaken = new OvertakenFetches(node.partitions(), survey, node.access());
         this.deadLetters = new DeadLetterMonitor(node.partitions(), inspector, survey, node.scheduler());
     }
 
     /** Makes later surveys read the consumers in a relay's database. */
     public void addSource(String name, OutboxRelay relay) {
         survey.reader().addSource(name, relay);
+    }
+
+    OvertakenFetches overtakenFetches() {
+        return overtaken;
     }
 
     public void start() {
@@ -82,6 +100,7 @@ public final class ConsumerAssembly implements FeatureAssembly {
     public void stop() {
         monitor.stop();
         holds.stop();
+        release.stop();
         deadLetters.stop();
     }
 }

@@ -194,6 +194,10 @@ public final class PartitionServices {
         }
     }
 
+    RetentionTask retention() {
+        return retention;
+    }
+
     public ReplicaManager partitions() {
         return partitions;
     }

@@ -14,6 +14,7 @@ import io.rowlock.broker.api.produce.ProduceHandler;
 import io.rowlock.broker.api.produce.ReplicationCheck;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.config.BrokerSettings;
+import io.rowlock.broker.lag.OvertakenFetches;
 import io.rowlock.broker.partition.ReplicaManager;
 import io.rowlock.broker.transaction.TransactionService;
 import io.rowlock.protocol.ApiKey;
@@ -23,11 +24,17 @@ import java.util.function.Supplier;
 public final class RecordAssembly implements FeatureAssembly {
 
     private final BrokerContext node;
+    private final OvertakenFetches overtaken;
     private final TransactionService transactions;
     private final long fetchSessionBytesMax;
 
-    public RecordAssembly(BrokerContext node, CoordinatorAssembly coordinators, long fetchSessionBytesMax) {
+    public RecordAssembly(
+            BrokerContext node,
+            CoordinatorAssembly coordinators,
+            ConsumerAssembly consumers,
+            long fetchSessionBytesMax) {
         this.node = node;
+        this.overtaken = consumers.overtakenFetches();
         this.transactions = coordinators.transactions();
         this.fetchSessionBytesMax = fetchSessionBytesMax;
     }
@@ -59,7 +66,7 @@ public final class RecordAssembly implements FeatureAssembly {
         apis.serve(
                 ApiKey.FETCH,
                 RecordAuthorization.fetch(),
-                hints.wrapFetch(new FetchHandler(
+                hints.wrapFetch(overtaken.wrapFetch(new FetchHandler(
                         partitions,
                         node.requestReaders(),
                         node.partitionServices().replays(),
@@ -68,11 +75,11 @@ public final class RecordAssembly implements FeatureAssembly {
                         settings.fetchMaxBytes(),
                         image,
                         node.id(),
-                        settings.replication().nearestRead())));
+                        settings.replication().nearestRead()))));
         apis.serve(
                 ApiKey.LIST_OFFSETS,
                 RecordAuthorization.listOffsets(),
-                new ListOffsetsHandler(partitions, node.requestReaders()));
+                overtaken.wrapListOffsets(new ListOffsetsHandler(partitions, node.requestReaders())));
         apis.serveAudited(
                 ApiKey.DELETE_RECORDS,
                 RecordAuthorization.deleteRecords(),

@@ -46,10 +46,11 @@ final class Assessment {
         }
     }
 
-    /** Offsets that were deleted, and that the consumer has now passed. The end is exclusive. */
+    /** Offsets that were deleted before the consumer committed them. The end is exclusive. */
     record Skipped(int partition, long first, long end) {}
 
-    record Result(ConsumerStatus status, List<Skipped> skipped) {}
+    /** @param skipped what this survey has found to be lost, and what the consumer has now passed of earlier losses */
+    record Result(ConsumerStatus status, List<Skipped> skipped, boolean temporary) {}
 
     /** @param elapsedMillis since the previous status. 0 for a survey that is not stored */
     record Time(long nowMillis, long elapsedMillis) {}
@@ -57,6 +58,7 @@ final class Assessment {
     private final ConsumerProgress progress;
     private final @Nullable ConsumerStatus previous;
     private final Map<Integer, Mark> previousMarks;
+    private final long committedBefore;
     private final TopicSettings settings;
     private final Time time;
     private final Activity activity;
@@ -73,6 +75,8 @@ final class Assessment {
         this.progress = progress;
         this.previous = previous;
         this.previousMarks = previous == null ? Map.of() : previous.marks();
+        this.committedBefore =
+                previousMarks.values().stream().filter(Mark::isCommitted).count();
         this.settings = settings;
         this.time = time;
         this.activity = activity();
@@ -99,29 +103,30 @@ final class Assessment {
             assessment.add(
                     index, partitions.before().get(index), partitions.after().get(index));
         }
-        boolean named = progress.isIn(settings.retentionConsumers());
+        boolean delaysRecords = progress.delaysRecords(settings.retentionConsumers());
         return new Result(
                 new ConsumerStatus(
                         progress.id(),
                         progress.group(),
-                        named,
+                        delaysRecords || progress.delaysTombstones(settings.retentionConsumers()),
                         deadLetterTopic,
                         assessment.activity,
-                        assessment.lag(named),
+                        assessment.lag(delaysRecords),
                         assessment.marks),
-                assessment.skipped);
+                assessment.skipped,
+                progress.isTemporary());
     }
 
     private Activity activity() {
         if (previous == null) {
-            return new Activity(progress.active(), 0, shown(progress.committedAtMillis()), 0);
+            return new Activity(isActive(-1), 0, shown(progress.committedAtMillis()), 0);
         }
         Activity last = previous.activity();
         long advance = previous.lag().inboxRecords() - progress.waiting().records();
         boolean moved = false;
         for (Map.Entry<Integer, Long> each : progress.offsets().entrySet()) {
             Mark mark = previousMarks.get(each.getKey());
-            if (mark != null && mark.offset() != each.getValue()) {
+            if (mark != null && mark.isCommitted() && mark.offset() != each.getValue()) {
                 moved = true;
                 advance += each.getValue() - mark.offset();
             }
@@ -133,18 +138,26 @@ final class Assessment {
         boolean hasNoMembers =
                 !progress.active() && !last.active() && !progress.id().kind().isSink();
         long runningUntil = moved ? time.nowMillis() + RUNNING_MILLIS : last.runningUntilMillis();
+        long progressMillis = moved ? time.nowMillis() : Math.max(last.progressMillis(), firstCommit());
         return new Activity(
-                progress.active(),
+                isActive(progressMillis),
                 hasNoMembers ? runningUntil : 0,
-                moved ? time.nowMillis() : Math.max(last.progressMillis(), firstCommit()),
+                progressMillis,
                 time.elapsedMillis() == 0
                         ? last.recordsPerSecond()
                         : Math.round(10_000.0 * Math.max(0, advance) / time.elapsedMillis()) / 10.0);
     }
 
+    /** The workers of an inbox leave no trace but their progress, so they count as missing while records wait without it. */
+    private boolean isActive(long progressMillis) {
+        return progress.active()
+                && (progress.waiting().records() == 0
+                        || (progressMillis >= 0 && time.nowMillis() - progressMillis < RUNNING_MILLIS));
+    }
+
     /** A commit that repeats an offset is no progress, but the first one in a partition is. */
     private long firstCommit() {
-        return progress.offsets().size() > previousMarks.size() ? shown(progress.committedAtMillis()) : -1;
+        return progress.offsets().size() > committedBefore ? shown(progress.committedAtMillis()) : -1;
     }
 
     private void add(int index, @Nullable PartitionInspection before, @Nullable Inspected after) {
@@ -161,6 +174,8 @@ final class Assessment {
                 marks.put(
                         index,
                         last != null && last.offset() == offset ? last : new Mark(offset, offset, -1, -1, false));
+            } else if (last != null && !last.isCommitted()) {
+                marks.put(index, last);
             }
             return;
         }
@@ -173,8 +188,34 @@ final class Assessment {
         sizePercent = Math.max(sizePercent, next.sizePercent());
         if (offset != null) {
             beyondEnd += offset > partition.logEndOffset() ? 1 : 0;
-            marks.put(index, mark(offset, last, from, before, partition, waits ? next.nextRecord() : -1));
+            put(index, last, mark(offset, last, from, before, partition, waits ? next.nextRecord() : -1));
+        } else if (progress.isPermanentGroup()) {
+            put(index, last, markWithoutCommit(last, before, partition, next.nextRecord()));
         }
+    }
+
+    /** Nobody returns to a temporary group, so its loss counts only if it skips the records. */
+    private void put(int index, @Nullable Mark last, Mark mark) {
+        marks.put(index, mark);
+        if (mark.lost() && (last == null || !last.lost()) && !progress.isTemporary()) {
+            skipped.add(new Skipped(index, mark.nextRecord(), mark.deletedEnd()));
+        }
+    }
+
+    /**
+     * A group that has committed elsewhere may have started at the end here, so only later records wait for it. One that has never
+     * committed has all records ahead, and is not known to lose any.
+     */
+    private Mark markWithoutCommit(
+            @Nullable Mark last, @Nullable PartitionInspection before, PartitionInspection after, long firstRecord) {
+        boolean continues = last != null
+                && !last.isCommitted()
+                && (committedBefore > 0 || progress.offsets().isEmpty());
+        Mark same = continues ? last : null;
+        long from = progress.offsets().isEmpty()
+                ? firstRecord
+                : same == null ? after.lastStableOffset() : same.nextRecord();
+        return mark(-1, same, from, before, after, from < after.lastStableOffset() ? from : -1);
     }
 
     /** @param waiting the offset of the record that waits, or -1 */
@@ -203,18 +244,18 @@ final class Assessment {
             return new Mark(offset, offset + 1, waited, -1, false);
         }
         if (before == null || before.logStartOffset() <= from) {
-            return same != null ? same : new Mark(offset, offset, waited, -1, false);
+            return same != null ? same : new Mark(offset, from, waited, -1, false);
         }
         boolean wasBehind = last != null && (last.deletedEnd() >= 0 || (same != null && same.waitedMillis() >= 0));
         return new Mark(offset, from, waited, before.logStartOffset(), wasBehind);
     }
 
-    private Lag lag(boolean named) {
+    private Lag lag(boolean delaysRecords) {
         long expiresAt = -1;
         int percent = sizePercent;
         if (oldestMillis != Long.MAX_VALUE && settings.cleanupDelete() && settings.retentionMs() >= 0) {
             double limit = (double) settings.retentionMs()
-                    + (named ? settings.retentionConsumers().maxMillis() : 0);
+                    + (delaysRecords ? settings.retentionConsumers().maxMillis() : 0);
             expiresAt = shown((long) (oldestMillis + limit));
             percent = Math.max(
                     percent, (int) Math.min(100, 100.0 * (time.nowMillis() - oldestMillis) / Math.max(1, limit)));

@@ -57,21 +57,25 @@ final class ConsumerAlerts {
      */
     ConsumerAlerts next(
             Collection<TopicInfo> topics,
-            List<ConsumerStatus> consumers,
+            List<Assessment.Result> consumers,
             Set<String> unreadDatabases,
             long stallMillis,
             long nowMillis) {
-        Map<UUID, List<ConsumerStatus>> byTopic = consumers.stream()
-                .collect(Collectors.groupingBy(each -> each.id().topicId()));
+        Map<UUID, List<Assessment.Result>> byTopic = consumers.stream()
+                .collect(Collectors.groupingBy(each -> each.status().id().topicId()));
         ConsumerAlerts next = new ConsumerAlerts(new ArrayList<>(), new HashMap<>());
         for (TopicInfo topic : topics) {
-            List<ConsumerStatus> ofTopic = byTopic.getOrDefault(topic.id(), List.of());
+            List<Assessment.Result> ofTopic = byTopic.getOrDefault(topic.id(), List.of());
             if (!LinkedTopic.isLinked(topic.configs())) {
                 ofTopic.stream()
-                        .filter(each -> !unreadDatabases.contains(each.id().database()))
-                        .forEach(each -> next.check(topic.name(), each, near.get(each.id()), stallMillis, nowMillis));
+                        .filter(each ->
+                                !unreadDatabases.contains(each.status().id().database()))
+                        .forEach(each -> next.check(
+                                topic.name(), each, near.get(each.status().id()), stallMillis, nowMillis));
                 if (unreadDatabases.isEmpty()) {
-                    next.checkNames(topic, ofTopic);
+                    next.checkNames(
+                            topic,
+                            ofTopic.stream().map(Assessment.Result::status).toList());
                 }
             }
         }
@@ -79,7 +83,8 @@ final class ConsumerAlerts {
     }
 
     /** Lists only the worst problem, because the others follow from it or cause it. */
-    private void check(String topic, ConsumerStatus consumer, @Nullable Near before, long stallMillis, long now) {
+    private void check(String topic, Assessment.Result result, @Nullable Near before, long stallMillis, long now) {
+        ConsumerStatus consumer = result.status();
         boolean running = consumer.activity().isRunning(now);
         boolean isSink = consumer.id().kind().isSink();
         if (!isSink && consumer.lag().partitionsBeyondEnd() > 0) {
@@ -88,7 +93,10 @@ final class ConsumerAlerts {
                     topic,
                     consumer,
                     "has an offset beyond the end of " + consumer.lag().partitionsBeyondEnd() + " of its partitions");
-        } else if (!running && !consumer.named() && !hasHung(consumer, stallMillis, now)) {
+        } else if (!running
+                && !hasHung(consumer, stallMillis, now)
+                && (consumer.lostRecords() > 0 || (result.temporary() && !consumer.named()))) {
+            // The loss of a stopped consumer is listed as one, which an operator can acknowledge.
             return;
         } else if (!isSink && consumer.lostRecords() > 0) {
             add(
@@ -108,15 +116,24 @@ final class ConsumerAlerts {
         } else if (!isSink && running && stallMillis > 0) {
             consumer.marks().entrySet().stream()
                     .filter(each -> each.getValue().waitedMillis() >= stallMillis)
+                    // A consumer without members may have assigned itself only some partitions.
+                    .filter(each ->
+                            each.getValue().isCommitted() || consumer.activity().active())
                     .max(Comparator.comparingLong(each -> each.getValue().waitedMillis()))
                     .ifPresent(each -> add(
                             AlertKind.CONSUMER_STALLED,
                             topic,
                             consumer,
-                            "is running, but has not passed offset "
-                                    + each.getValue().nextRecord() + " of partition " + each.getKey() + " for "
-                                    + time(each.getValue().waitedMillis())));
+                            "is running, but " + stall(each.getKey(), each.getValue())));
         }
+    }
+
+    private static String stall(int partition, ConsumerStatus.Mark mark) {
+        return mark.isCommitted()
+                ? "has not passed offset " + mark.nextRecord() + " of partition " + partition + " for "
+                        + time(mark.waitedMillis())
+                : "has never committed in partition " + partition + ", where records have waited for "
+                        + time(mark.waitedMillis());
     }
 
     /**
@@ -133,7 +150,8 @@ final class ConsumerAlerts {
                 && activity.runningUntilMillis() == 0
                 && activity.progressMillis() >= 0
                 && Math.min(now - activity.progressMillis(), consumer.lagMillis(now)) >= stallMillis
-                && consumer.marks().values().stream().anyMatch(mark -> mark.waitedMillis() >= HANG_MILLIS);
+                && consumer.marks().values().stream()
+                        .anyMatch(mark -> mark.isCommitted() && mark.waitedMillis() >= HANG_MILLIS);
     }
 
     private boolean staysNearRetention(ConsumerStatus consumer, @Nullable Near before, long now) {

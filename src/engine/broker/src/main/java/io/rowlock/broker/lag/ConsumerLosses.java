@@ -43,6 +43,15 @@ final class ConsumerLosses {
                 List.of(AffectedNames.of(AffectedNames.Kind.GROUP, "Its group", List.of(group))));
     }
 
+    /** The same offsets give the same loss, so it is listed once whoever finds it. */
+    static Loss ofDeleted(String group, String topic, List<Assessment.Skipped> ranges) {
+        long records =
+                ranges.stream().mapToLong(each -> each.end() - each.first()).sum();
+        String event = "A consumer has lost " + count(records) + " of topic " + topic
+                + " that retention or a trim had deleted before its commit";
+        return of(group, topic, event, ranges);
+    }
+
     /** Clients choose the names, so they must not control an operator's terminal. */
     static String printable(String name) {
         return name.replaceAll("\\p{Cc}", " ");

@@ -111,7 +111,7 @@ public final class ConsumerMonitor {
         private final long elapsedMillis = lastSurveyNanos == null
                 ? 0
                 : Duration.ofNanos(beganNanos - lastSurveyNanos).toMillis();
-        private final List<ConsumerStatus> found = new ArrayList<>();
+        private final List<Assessment.Result> found = new ArrayList<>();
         private final Map<String, String> unreadDatabases = new TreeMap<>();
         private long storeNanos;
 
@@ -137,7 +137,7 @@ public final class ConsumerMonitor {
             List<ConsumerStatus> changed = new ArrayList<>();
             List<Loss> losses = new ArrayList<>();
             for (Assessment.Result each : findings.consumers()) {
-                found.add(each.status());
+                found.add(each);
                 if (!each.status().equals(removed.remove(each.status().id()))) {
                     changed.add(each.status());
                 }
@@ -163,12 +163,7 @@ public final class ConsumerMonitor {
             if (!result.skipped().isEmpty()
                     && !consumer.id().kind().isSink()
                     && !LinkedTopic.isLinked(topic.configs())) {
-                long records = result.skipped().stream()
-                        .mapToLong(each -> each.end() - each.first())
-                        .sum();
-                String event = "A consumer has skipped " + ConsumerLosses.count(records) + " of topic " + topic.name()
-                        + " that retention or a trim had deleted before its commit";
-                losses.add(ConsumerLosses.of(consumer.group(), topic.name(), event, result.skipped()));
+                losses.add(ConsumerLosses.ofDeleted(consumer.group(), topic.name(), result.skipped()));
             }
         }
 
@@ -181,7 +176,7 @@ public final class ConsumerMonitor {
         }
 
         private void publish() {
-            consumers = List.copyOf(found);
+            consumers = found.stream().map(Assessment.Result::status).toList();
             alerts = alerts.next(
                     image.topics(),
                     found,

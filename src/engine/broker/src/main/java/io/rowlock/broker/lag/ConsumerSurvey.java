@@ -170,7 +170,7 @@ public record ConsumerSurvey(
                             reading.unreadDatabases().containsKey(each.id().database()))
                     .filter(each ->
                             each.id().kind().isSink() || !each.id().database().equals(OutboxSource.CLUSTER))
-                    .forEach(each -> results.add(new Assessment.Result(each, List.of())));
+                    .forEach(each -> results.add(new Assessment.Result(each, List.of(), false)));
             Set<ConsumerId> theirGroups = results.stream()
                     .map(Assessment.Result::status)
                     .map(each -> new ConsumerId(each.id().topicId(), each.group(), ConsumerKind.GROUP, ""))

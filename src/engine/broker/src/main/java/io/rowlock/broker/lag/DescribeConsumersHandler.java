@@ -103,6 +103,7 @@ public record DescribeConsumersHandler(ConsumerSurvey survey, Scheduler schedule
                                 ? deadLetters
                                 : "")
                 .setPartitions(consumer.marks().entrySet().stream()
+                        .filter(each -> each.getValue().isCommitted())
                         .map(each -> new ConsumedPartition()
                                 .setIndex(each.getKey())
                                 .setNextRecord(each.getValue().nextRecord()))

@@ -107,7 +107,7 @@ public final class OffsetInspector implements PeerService<InspectOffsetsRequest,
             offsets.add(new OffsetInspection()
                     .setOffset(offset)
                     .setNextRecord(next.offset())
-                    .setTimestampMs(next.timestampMillis())
+                    .setTimestampMs(ageStartMillis(partition, log, next))
                     .setSizePercent(next.found() ? sizePercent(partition, log, next.offset()) : 0));
         }
         return new PartitionInspection()
@@ -118,6 +118,15 @@ public final class OffsetInspector implements PeerService<InspectOffsetsRequest,
                 .setHighWatermark(view.highWatermark())
                 .setLogEndOffset(log.endOffset())
                 .setOffsets(offsets);
+    }
+
+    /** The time from which retention counts the record's age, or -1 if there is no record. */
+    static long ageStartMillis(Partition partition, LogSnapshot log, NextRecord next) {
+        return next.found()
+                ? Math.max(
+                        next.timestampMillis(),
+                        partition.remote().arrivals(partition, log).of(next.offset()))
+                : -1;
     }
 
     /** Retention deletes a segment once the later ones have reached the limit. */

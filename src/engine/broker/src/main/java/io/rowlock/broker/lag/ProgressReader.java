@@ -178,6 +178,7 @@ public final class ProgressReader {
     private static ConsumerProgress withGroup(ConsumerProgress positions, ConsumerProgress group) {
         Map<Integer, Long> offsets = new TreeMap<>(group.offsets());
         offsets.putAll(positions.offsets());
-        return ConsumerProgress.of(positions.id(), offsets, group.active(), positions.committedAtMillis(), 0);
+        return ConsumerProgress.of(positions.id(), offsets, group.active(), positions.committedAtMillis(), 0)
+                .withReused(group.reused());
     }
 }

@@ -1,7 +1,7 @@
 package io.rowlock.log.retention;
 
 /**
- * Delays the expiry of the records that a topic's named consumers have not processed.
+ * Delays the expiry of the records that a topic's consumers have not processed.
  *
  * @param offset the first offset that is held
  * @param millis how much longer those records and their tombstones are retained

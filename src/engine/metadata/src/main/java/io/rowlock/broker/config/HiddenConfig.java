@@ -21,6 +21,11 @@ public enum HiddenConfig {
     /** Its replication factor follows the number of nodes: see {@code Redundancy}. */
     AUTOMATIC_FACTOR("automatic.factor"),
 
+    /** The {@code retention.ms} that {@code DeletionProtection} has copied from the broker. */
+    INHERITED_RETENTION("inherited.retention.ms"),
+    /** The same for {@code delete.retention.ms}. */
+    INHERITED_DELETE_RETENTION("inherited.delete.retention.ms"),
+
     // The parts of a LinkedTopic
     LINK_NAME("name"),
     COPY_ID("copy.id"),

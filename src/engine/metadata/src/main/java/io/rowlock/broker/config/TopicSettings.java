@@ -3,6 +3,7 @@ package io.rowlock.broker.config;
 import io.rowlock.broker.config.SettingValue.Candidate;
 import io.rowlock.broker.config.definition.Setting;
 import io.rowlock.broker.config.topic.CompressionChoice;
+import io.rowlock.broker.config.topic.DeletionProtection;
 import io.rowlock.broker.config.topic.RetentionConsumers;
 import io.rowlock.broker.config.topic.SchemaConfigs;
 import io.rowlock.broker.config.topic.SchemaRule;
@@ -16,6 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -51,9 +53,13 @@ public final class TopicSettings {
 
     /** From canonical values. */
     TopicSettings(Function<Setting, String> values) {
+        this(values, setting -> false);
+    }
+
+    /** @param isChosen whether a user has set the value for this topic */
+    private TopicSettings(Function<Setting, String> values, Predicate<Setting> isChosen) {
         tiering = TieringSettings.of(values);
-        retentionConsumers =
-                RetentionConsumers.of(RetentionConsumers.ALL.stream().collect(Collectors.toMap(Setting::name, values)));
+
         keySchemas = SchemaConfigs.keyRule(values);
         valueSchemas = SchemaConfigs.valueRule(values);
         segmentBytes = Integer.parseInt(values.apply(TopicConfigs.SEGMENT_BYTES));
@@ -85,6 +91,11 @@ public final class TopicSettings {
         fileDeleteDelayMs = Math.min(
                 SettingLayers.DURATION_MS_MAX, Long.parseLong(values.apply(TopicConfigs.FILE_DELETE_DELAY_MS)));
         acceptsDeadLetters = Boolean.parseBoolean(values.apply(TopicConfigs.DEAD_LETTER_GROUP_ENABLE));
+        retentionConsumers = RetentionConsumers.of(
+                        RetentionConsumers.ALL.stream().collect(Collectors.toMap(Setting::name, values)))
+                .withAll(
+                        cleanupDelete() && retentionMs >= 0 && !isChosen.test(TopicConfigs.RETENTION_MS),
+                        cleanupCompact() && !isChosen.test(TopicConfigs.DELETE_RETENTION_MS));
     }
 
     /**
@@ -98,10 +109,12 @@ public final class TopicSettings {
             return broker.topicDefaults();
         }
         Map<String, String> accepted = accepted(own);
-        return new TopicSettings(setting -> {
-            String value = accepted.get(setting.name());
-            return value != null ? value : broker.layers().topicDefault(setting);
-        });
+        return new TopicSettings(
+                setting -> {
+                    String value = accepted.get(setting.name());
+                    return value != null ? value : broker.layers().topicDefault(setting);
+                },
+                setting -> DeletionProtection.isChosen(setting, own));
     }
 
     /**

@@ -13,6 +13,7 @@ import java.util.Map;
  * @param committedAtMillis the time of the last commit, or -1
  * @param completed the records after a queue's offsets that need no further work
  * @param deadLetterTopic of an inbox, or empty
+ * @param reused see {@link TemporaryGroups#isTemporary}
  */
 public record ConsumerProgress(
         ConsumerId id,
@@ -22,7 +23,21 @@ public record ConsumerProgress(
         long committedAtMillis,
         long completed,
         Waiting waiting,
-        String deadLetterTopic) {
+        String deadLetterTopic,
+        boolean reused) {
+
+    /** The progress of a sink, which is never temporary. */
+    public ConsumerProgress(
+            ConsumerId id,
+            String group,
+            Map<Integer, Long> offsets,
+            boolean active,
+            long committedAtMillis,
+            long completed,
+            Waiting waiting,
+            String deadLetterTopic) {
+        this(id, group, offsets, active, committedAtMillis, completed, waiting, deadLetterTopic, false);
+    }
 
     /** Limits the heap that one read of a database needs. A read with more offsets fails. */
     public static final int OFFSETS_MAX = 300_000;
@@ -39,7 +54,17 @@ public record ConsumerProgress(
     /** The progress of a consumer that is no sink. */
     public static ConsumerProgress of(
             ConsumerId id, Map<Integer, Long> offsets, boolean active, long committedAtMillis, long completed) {
-        return new ConsumerProgress(id, id.name(), offsets, active, committedAtMillis, completed, Waiting.NONE, "");
+        return new ConsumerProgress(
+                id, id.name(), offsets, active, committedAtMillis, completed, Waiting.NONE, "", false);
+    }
+
+    public ConsumerProgress withReused(boolean isReused) {
+        return new ConsumerProgress(
+                id, group, offsets, active, committedAtMillis, completed, waiting, deadLetterTopic, isReused);
+    }
+
+    public boolean isTemporary() {
+        return !id.kind().isSink() && TemporaryGroups.isTemporary(group, reused);
     }
 
     /** @param name one of the names or prefixes in {@code retention.consumers} */
@@ -49,5 +74,20 @@ public record ConsumerProgress(
 
     public boolean isIn(RetentionConsumers consumers) {
         return consumers.names().stream().anyMatch(this::isNamed);
+    }
+
+    /** Whether it is a group whose clients fetch for themselves, and that outlives them. */
+    public boolean isPermanentGroup() {
+        return (id.kind() == ConsumerKind.GROUP || id.kind() == ConsumerKind.POSITION) && !isTemporary();
+    }
+
+    /** Whether {@code retention.ms} waits for it. */
+    public boolean delaysRecords(RetentionConsumers consumers) {
+        return isIn(consumers) || (consumers.allDelayRecords() && !isTemporary());
+    }
+
+    /** Whether {@code delete.retention.ms} waits for it. */
+    public boolean delaysTombstones(RetentionConsumers consumers) {
+        return isIn(consumers) || (consumers.allDelayTombstones() && !isTemporary());
     }
 }

@@ -7,8 +7,8 @@ import java.util.Map;
  * clock, and -1 if there is none.
  *
  * @param group see {@link ConsumerProgress}
- * @param named whether the topic's {@code retention.consumers} names it
- * @param marks for each partition in which it has an offset
+ * @param named whether the topic's retention or compaction waits for it
+ * @param marks for each partition in which it has an offset. A permanent group has them for the others too
  */
 public record ConsumerStatus(
         ConsumerId id,
@@ -54,6 +54,7 @@ public record ConsumerStatus(
     /**
      * What is known about a consumer's offset in one partition.
      *
+     * @param offset -1 if it has not committed there
      * @param nextRecord the first offset from {@code offset} on that may have a record. Once retention has passed an offset,
      *     nothing else can tell that only a transaction marker was left there
      * @param waitedMillis how long the consumer has run while a record was waiting at this offset, or -1 if none is
@@ -61,6 +62,10 @@ public record ConsumerStatus(
      * @param lost whether two surveys have found the consumer behind. One could see records whose commit is on its way
      */
     public record Mark(long offset, long nextRecord, long waitedMillis, long deletedEnd, boolean lost) {
+
+        public boolean isCommitted() {
+            return offset >= 0;
+        }
 
         public long lostRecords() {
             return lost ? deletedEnd - nextRecord : 0;

@@ -103,6 +103,7 @@ class KafkaSettingsTest {
                         .filter(name -> !DemotionSettings.contains(name))
                         .filter(name -> !List.of(
                                         "record.validation",
+                                        "log.retention.consumers.max.ms",
                                         "telemetry.max.series",
                                         "retiring.node.ids",
                                         "cordoned.node.ids",

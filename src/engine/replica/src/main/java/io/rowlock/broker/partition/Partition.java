@@ -116,15 +116,15 @@ public final class Partition {
         return consumed;
     }
 
-    /** What the topic's {@code retention.consumers} hold now. Any thread. */
+    /** The tombstones that the topic's consumers hold now. Any thread. */
     public ConsumerHold hold() {
-        return consumed.holdFor(settings.consumers());
+        return consumed.ofTombstones(settings.consumers());
     }
 
     /** The limits by which the leader and the bucket delete records now. Any thread. */
     public RetentionConfig retention() {
         PartitionSettings current = settings;
-        return current.log().retention().with(consumed.holdFor(current.consumers()));
+        return current.log().retention().with(consumed.ofRecords(current.consumers()));
     }
 
     /** The traffic counters of the topic on this node. Any thread. */

@@ -9,6 +9,7 @@ import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
+import io.rowlock.broker.cluster.store.NewTopic;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.DescribeConsumersRequest;
 import io.rowlock.protocol.message.DescribeConsumersResponse;
@@ -25,18 +26,26 @@ import io.rowlock.protocol.message.SyncGroupResponse;
 import io.rowlock.protocol.record.CompressionType;
 import io.rowlock.protocol.record.RecordBatchBuilder;
 import io.rowlock.testkit.QuietLog;
+import io.rowlock.testkit.wait.Wait;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The lag and the problems of consumers, and retention that waits for them, on one simulated node. */
 class ConsumerScenariosTest {
 
     private static final String TOPIC = "orders";
+    private static final String LOSS_OF_BILLING =
+            "data-loss: A consumer has lost 2 records of topic orders that retention or a trim had"
+                    + " deleted before its commit: offsets 1 to 2 of partition 0. Its group: billing.";
+    private static final String GENERATED = "cache-3f2b8c1e-7d4a-4e9b-a6c5-0918d7e6f5a4";
 
     private final QuietLog quiet = new QuietLog("io.rowlock");
     private final SimSite site = new SimSite(
@@ -44,7 +53,6 @@ class ConsumerScenariosTest {
             Map.of(
                     "log.retention.check.interval.ms", "2000",
                     "consumer.stall.timeout.ms", "40000",
-                    "offsets.retention.minutes", "1",
                     "offsets.retention.check.interval.ms", "10000",
                     "group.initial.rebalance.delay.ms", "0"),
             null);
@@ -155,7 +163,7 @@ class ConsumerScenariosTest {
             assertThat(billing.lag()).isEqualTo(2);
             assertThat(billing.lagMs()).isBetween(10_000L, 11_000L);
             assertThat(billing.expiresAtMs() - site.clock().wallMillis() + billing.lagMs())
-                    .isCloseTo(Duration.ofDays(7).toMillis(), within(100L));
+                    .isCloseTo(Duration.ofDays(37).toMillis(), within(100L));
         });
     }
 
@@ -246,28 +254,151 @@ class ConsumerScenariosTest {
         site.advance(30);
 
         assertThat(problems())
-                .containsExactly(
+                .containsExactlyInAnyOrder(
+                        LOSS_OF_BILLING,
                         "consumer-overtaken: A consumer of topic orders has lost 2 records to retention or a trim. It is the group billing.");
     }
 
     @Test
-    void theLossOfAStoppedGroupIsListedWhenItReturns() {
+    void theLossOfAStoppedGroupIsListedOnce() {
         start(Map.of());
         site.write(TOPIC, "a", "b", "c");
-        commit("billing", 1);
+        List.of("billing", "console-consumer-17", GENERATED).forEach(group -> commit(group, 1));
         site.advance(10);
         site.trim(TOPIC, 3);
         site.advance(20);
-        assertThat(problems()).isEmpty();
+        assertThat(problems()).containsExactly(LOSS_OF_BILLING);
 
         site.restart();
         commit("billing", 3);
         site.advance(20);
 
+        assertThat(problems()).containsExactly(LOSS_OF_BILLING);
+    }
+
+    @Test
+    void aGroupLosesRecordsInAPartitionWithoutItsCommit() {
+        Wait.result(site.store()
+                .createTopics(List.of(new NewTopic(
+                        site.world.random.uuid(),
+                        TOPIC,
+                        false,
+                        List.of(List.of(1), List.of(1)),
+                        Map.of("retention.ms", "60000")))));
+        site.restart();
+        site.write(TOPIC, "before the group");
+        commit("billing", 0);
+        site.advance(20);
+        site.write(TOPIC, "a", "b");
+
+        site.advance(100);
+
+        assertThat(problems()).containsExactly(LOSS_OF_BILLING.replace("partition 0", "partition 1"));
+    }
+
+    @Test
+    void aConsumerThatHasNeverCommittedIsStalledUnlessItIsTemporary() {
+        start(Map.of());
+        site.write(TOPIC, "a");
+        join("billing");
+        join(GENERATED);
+
+        site.advance(70);
+
         assertThat(problems())
                 .singleElement(STRING)
-                .startsWith("data-loss: A consumer has skipped 2 records of topic orders")
-                .endsWith("offsets 1 to 2 of partition 0. Its group: billing.");
+                .startsWith(
+                        "consumer-stalled: A consumer of topic orders is running, but has never committed in partition 0")
+                .endsWith("It is the group billing.");
+ }
+
+    private void inheritAShortRetention() {
+        site.world.settings.put("log.retention.ms", "10000");
+    }
+
+    @Test
+    void anInheritedRetentionWaitsForEveryPermanentGroup() {
+        inheritAShortRetention();
+        start(Map.of());
+        List.of("billing", "console-consumer-17", GENERATED).forEach(group -> commit(group, 0));
+        site.write(TOPIC, "a");
+
+        site.advance(60);
+        assertThat(site.start(TOPIC)).isZero();
+        assertThat(consumers())
+                .filteredOn(DescribedConsumer::named)
+                .extracting(DescribedConsumer::name)
+                .containsExactly("billing");
+        commit("billing", 1);
+        site.advance(30);
+
+        assertThat(site.start(TOPIC)).isOne();
+        assertThat(problems()).isEmpty();
+    }
+
+    @Test
+    void aFirstCommitJustBeforeARoundOfRetentionCounts() {
+        site.world.settings.putAll(Map.of("log.retention.ms", "10000", "log.retention.check.interval.ms", "60000"));
+        start(Map.of());
+        site.write(TOPIC, "a");
+        site.advance(10);
+        site.await(() -> "a round", () -> site.start(TOPIC) == 1);
+        site.write(TOPIC, "b");
+        site.advance(58);
+
+        commit("billing", 1);
+        site.advance(10);
+
+        assertThat(site.start(TOPIC)).isOne();
+    }
+
+    @Test
+    void theBrokerLimitsTheWait() {
+        inheritAShortRetention();
+        site.world.settings.put("log.retention.consumers.max.ms", "30000");
+        start(Map.of());
+        site.write(TOPIC, "a", "b", "c");
+        commit("billing", 1);
+
+        site.advance(35);
+        assertThat(site.start(TOPIC)).isZero();
+        site.advance(40);
+
+        assertThat(problems()).containsExactly(LOSS_OF_BILLING);
+    }
+
+    @Test
+    void protectionKeepsTheWaitUntilTheRetentionIsSet() {
+        inheritAShortRetention();
+        start(Map.of());
+        commit("billing", 0);
+        assertThat(site.alter(TOPIC, "deletion.protection", "true")).isEqualTo(ErrorCode.NONE);
+        assertThat(site.alter(TOPIC, "retention.consumers.max.ms", "0")).isEqualTo(ErrorCode.POLICY_VIOLATION);
+        site.write(TOPIC, "a");
+
+        site.advance(40);
+        assertThat(site.start(TOPIC)).isZero();
+        assertThat(site.alter(TOPIC, "retention.ms", "20000")).isEqualTo(ErrorCode.NONE);
+        site.advance(5);
+
+        assertThat(site.start(TOPIC)).isOne();
+    }
+
+    @Test
+    void theWaitEndsWithAListedLossBeforeTheDiskIsFull() {
+        site.world.diskReserveBytes = 64 << 20;
+        inheritAShortRetention();
+        start(Map.of());
+        site.write(TOPIC, "a", "b", "c");
+        commit("billing", 1);
+        site.advance(40);
+        assertThat(site.start(TOPIC)).isZero();
+
+        site.node.disk().setCapacity(site.node.disk().usedBytes() + site.world.diskReserveBytes * 6 / 5);
+        site.advance(40);
+
+        assertThat(site.start(TOPIC)).isEqualTo(3);
+        assertThat(problems()).contains(LOSS_OF_BILLING).noneMatch(each -> each.startsWith("disk-full"));
     }
 
     /** Kafka Streams does that with its repartition topics. */
@@ -302,6 +433,7 @@ class ConsumerScenariosTest {
 
     @Test
     void retentionWaitsUpToItsMaximumAndKeepsTheOffsets() {
+        site.world.settings.put("offsets.retention.minutes", "1");
         start(Map.of("retention.ms", "10000", "retention.consumers", "bill*", "retention.consumers.max.ms", "120000"));
         commit("billing", 0);
         commit("console", 0);
@@ -311,15 +443,16 @@ class ConsumerScenariosTest {
         assertThat(consumers()).extracting(DescribedConsumer::name).containsExactly("billing");
 
         site.advance(45);
-
         assertThat(site.start(TOPIC)).isOne();
-        assertThat(problems()).singleElement(STRING).startsWith("consumer-overtaken");
+        assertThat(problems())
+                .filteredOn(each -> each.endsWith("billing."))
+                .singleElement(STRING)
+                .startsWith("data-loss");
     }
 
     @Test
     void aRecordThatArrivesExpiredWaitsAsLong() {
-        site.node.disk().useClock(site.world.clock);
-        start(Map.of("retention.consumers", "billing", "retention.consumers.max.ms", "120000"));
+        start(Map.of("retention.ms", "1", "retention.consumers", "billing", "retention.consumers.max.ms", "120000"));
         long seconds = site.clock().wallMillis() / 1000;
         site.produce(TOPIC, null, new RecordBatchBuilder(CompressionType.NONE).add(seconds, null, new byte[1]));
         site.advance(110);
@@ -341,14 +474,16 @@ class ConsumerScenariosTest {
         assertThat(site.start(TOPIC)).isOne();
     }
 
-    @Test
-    void aTombstoneWaitsForANamedConsumer() {
-        start(Map.of(
-                "cleanup.policy", "compact",
-                "segment.ms", "500",
-                "min.cleanable.dirty.ratio", "0",
-                "delete.retention.ms", "1000",
-                "retention.consumers", "billing"));
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aTombstoneWaitsForANamedConsumerOrUnderAnInheritedLimit(boolean isNamed) {
+        site.world.settings.put("log.cleaner.delete.retention.ms", "1000");
+        Map<String, String> configs = new HashMap<>(
+                Map.of("cleanup.policy", "compact", "segment.ms", "500", "min.cleanable.dirty.ratio", "0"));
+        if (isNamed) {
+            configs.putAll(Map.of("delete.retention.ms", "1000", "retention.consumers", "billing"));
+        }
+        start(configs);
         site.write(TOPIC, "gone");
         commit("billing", 1);
         site.produce(TOPIC, null, record("gone", null));

@@ -1,6 +1,7 @@
 package io.rowlock.systemtest.operations;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.rowlock.systemtest.Clients;
@@ -27,11 +28,14 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.consumer.AcknowledgeType;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.KafkaShareConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
 import org.apache.kafka.clients.consumer.ShareConsumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
@@ -39,6 +43,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Consumers of every kind on a real node, with an attached database of this release and one of release 0.0.2. */
 @SafetyTier
@@ -177,7 +183,7 @@ class ConsumersTest {
         startQueueAt("slow-queue", topicOf.apply("slow-queue"), 9);
         consume(cluster, "slow-local", topicOf.apply("slow-local"), 8);
         consume(shop, "slow-billing", topicOf.apply("slow-billing"), 8);
-        cluster.own("UPDATE rowlock.committed_offset SET committed_at = committed_at - interval '30 days'"
+        cluster.own("UPDATE rowlock.committed_offset SET committed_at = committed_at - interval '400 days'"
                 + " WHERE group_id IN ('slow-group', 'forgotten')");
         cluster.await(
                 "SELECT group_id FROM rowlock.v_committed_offsets WHERE group_id IN ('slow-group', 'forgotten')",
@@ -200,6 +206,72 @@ class ConsumersTest {
         finishes.forEach((name, finish) -> finish.accept(topicOf.apply(name)));
 
         topics.values().forEach(topic -> Wait.until(topic + " expires", () -> start(topic) == 10));
+    }
+
+    private KafkaConsumer<String, String> stockConsumer(String group, String topic, Map<String, Object> further) {
+        Map<String, Object> settings = new HashMap<>(further);
+        settings.putAll(Map.of("bootstrap.servers", node.bootstrap(), "group.id", group));
+        KafkaConsumer<String, String> consumer =
+                new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer());
+        consumer.subscribe(List.of(topic));
+        return consumer;
+    }
+
+    private void trim(String topic, long before) {
+        Clients.done(admin.deleteRecords(Map.of(new TopicPartition(topic, 0), RecordsToDelete.beforeOffset(before)))
+                .all());
+    }
+
+    private static long firstOffsetOf(KafkaConsumer<String, String> consumer) {
+        return Wait.await("a record")
+                .pollInSameThread()
+                .until(() -> consumer.poll(Duration.ofMillis(200)), records -> !records.isEmpty())
+                .iterator()
+                .next()
+                .offset();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"classic", "consumer"})
+    void anOvertakenStockConsumerReadsTheRetainedRecordsAndItsLossIsListed(String protocol) {
+        String topic = topic("overtaken", Map.of());
+        commit("stock-" + protocol, topic, 2);
+        trim(topic, 5);
+
+        try (KafkaConsumer<String, String> consumer =
+                stockConsumer("stock-" + protocol, topic, Map.of("group.protocol", protocol))) {
+            assertThat(firstOffsetOf(consumer)).isEqualTo(5);
+            assertThat(consumer.endOffsets(consumer.assignment())).containsValue(10L);
+        }
+
+        assertThat(rowlock("doctor").out())
+                .contains("offsets 2 to 4 of partition 0. Its group: stock-" + protocol + ".");
+    }
+
+    @Test
+    void aRunningConsumerIsOvertakenInTheSameWayAndOneWithoutAResetStillFails() {
+        String topic = topic("paused", Map.of());
+        commit("paused", topic, 10);
+        commit("strict", topic, 10);
+        try (KafkaConsumer<String, String> paused = stockConsumer("paused", topic, Map.of("fetch.max.wait.ms", 0))) {
+            Wait.await("an assignment")
+                    .pollInSameThread()
+                    .until(() -> paused.poll(Duration.ofMillis(100)).isEmpty()
+                            && !paused.assignment().isEmpty());
+            paused.pause(paused.assignment());
+            paused.poll(Duration.ofMillis(100));
+            cluster.run("SELECT rowlock.produce('" + topic + "', 'k' || i, '1') FROM generate_series(1, 10) AS i");
+            cluster.awaitEmpty();
+            trim(topic, 14);
+            paused.resume(paused.assignment());
+
+            assertThat(firstOffsetOf(paused)).isEqualTo(14);
+        }
+        assertThat(rowlock("doctor").out()).contains("offsets 10 to 13 of partition 0. Its group: paused.");
+        try (KafkaConsumer<String, String> strict =
+                stockConsumer("strict", topic, Map.of("auto.offset.reset", "none"))) {
+            assertThatThrownBy(() -> firstOffsetOf(strict)).isInstanceOf(OffsetOutOfRangeException.class);
+        }
     }
 
     @Test
@@ -235,7 +307,7 @@ class ConsumersTest {
             });
         }
 
-        cluster.await("SELECT count(*) FROM rowlock.entry WHERE kind = 'loss'", "1");
+        cluster.await("SELECT count(*) FROM rowlock.entry WHERE kind = 'loss' AND '" + topic + "' = ANY (value)", "1");
         assertThat(rowlock("doctor").out())
                 .contains("has given up 1 record of topic " + topic, "offset 9 of partition 0. Its group: careless.");
     }

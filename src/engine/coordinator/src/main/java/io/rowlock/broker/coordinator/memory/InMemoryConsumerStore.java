@@ -47,11 +47,12 @@ final class InMemoryConsumerStore implements ConsumerStore {
             all.values().forEach(found -> found.offsets.values().removeIf(offset -> offset < 0));
             return all.entrySet().stream()
                     .map(each -> ConsumerProgress.of(
-                            each.getKey(),
-                            each.getValue().offsets,
-                            each.getValue().active,
-                            each.getValue().committedAtMillis,
-                            each.getValue().completed))
+                                    each.getKey(),
+                                    each.getValue().offsets,
+                                    each.getValue().active,
+                                    each.getValue().committedAtMillis,
+                                    each.getValue().completed)
+                            .withReused(groups.isReused(each.getKey().name())))
                     .toList();
         });
     }

@@ -1,6 +1,7 @@
 package io.rowlock.broker.config.topic;
 
 import io.rowlock.broker.config.BrokerSettings;
+import io.rowlock.broker.config.HiddenConfig;
 import io.rowlock.broker.config.InvalidSettingException;
 import io.rowlock.broker.config.TopicSettings;
 import io.rowlock.broker.config.definition.Setting;
@@ -25,6 +26,10 @@ public final class DeletionProtection {
             List.of(TopicConfigs.CLEANUP_POLICY, TopicConfigs.RETENTION_MS, TopicConfigs.RETENTION_BYTES);
     private static final List<Setting> COMPACTION =
             List.of(TopicConfigs.MIN_COMPACTION_LAG_MS, TopicConfigs.DELETE_RETENTION_MS);
+
+    private static final Map<String, HiddenConfig> INHERITED = Map.of(
+            TopicConfigs.RETENTION_MS.name(), HiddenConfig.INHERITED_RETENTION,
+            TopicConfigs.DELETE_RETENTION_MS.name(), HiddenConfig.INHERITED_DELETE_RETENTION);
 
     private DeletionProtection() {}
 
@@ -51,11 +56,22 @@ public final class DeletionProtection {
         }
     }
 
+    /** Whether a user has set this limit for the topic. One that the protection has copied from the broker still waits for consumers. */
+    public static boolean isChosen(Setting setting, Map<String, String> configs) {
+        String value = configs.get(setting.name());
+        HiddenConfig inherited = INHERITED.get(setting.name());
+        return value != null && (inherited == null || !value.equals(inherited.get(configs)));
+    }
+
     private static void pin(Setting setting, Map<String, String> configs, List<BrokerSettings> nodes) {
+        HiddenConfig inherited = configs.containsKey(setting.name()) ? null : INHERITED.get(setting.name());
         nodes.stream()
                 .map(node -> value(setting, configs, node))
                 .reduce((one, other) -> deletesSooner(setting, other, one) ? other : one)
                 .ifPresent(longest -> configs.put(setting.name(), TopicConfigs.accept(setting.name(), longest)));
+        if (inherited != null) {
+            configs.put(inherited.key(), configs.get(setting.name()));
+        }
     }
 
     /** The names of the settings whose change the protection in {@code before} forbids. */
@@ -71,7 +87,8 @@ public final class DeletionProtection {
                 .filter(each -> deletesSooner(each, value(each, before, broker), value(each, after, broker)))
                 .map(Setting::name)
                 .collect(Collectors.toCollection(ArrayList::new));
-        names.addAll(RetentionConsumers.of(before).shortenedIn(RetentionConsumers.of(after)));
+        names.addAll(old.retentionConsumers()
+                .shortenedIn(TopicSettings.resolve(after, broker).retentionConsumers()));
         if (old.tiering().enabled() && !tiering.enabled()) {
             names.add(TieringConfigs.ENABLE.name());
         }

@@ -15,11 +15,15 @@ import org.jspecify.annotations.Nullable;
  *
  * @param names each is a consumer's name, or a prefix with {@code *}
  * @param maxMillis the longest delay
+ * @param allDelayRecords whether {@code retention.ms} also waits for every other consumer, except temporary groups
+ * @param allDelayTombstones the same for {@code delete.retention.ms}
  */
-public record RetentionConsumers(List<String> names, long maxMillis) {
+public record RetentionConsumers(
+        List<String> names, long maxMillis, boolean allDelayRecords, boolean allDelayTombstones) {
 
     public static final String NAMES = "retention.consumers";
     public static final String MAX_MS = "retention.consumers.max.ms";
+    public static final String BROKER_MAX_MS = "log." + MAX_MS;
 
     private static final int NAMES_MAX = 100;
     private static final int NAME_LENGTH_MAX = 255;
@@ -28,11 +32,14 @@ public record RetentionConsumers(List<String> names, long maxMillis) {
     public static final List<Setting> ALL = List.of(
             Setting.named(NAMES, SettingType.LIST, "")
                     .validatedBy(RetentionConsumers::violation)
-                    .documented("The consumers that retention.ms and delete.retention.ms wait for: names, or prefixes"
-                            + " that end with *."),
+                    .documented(
+                            "The consumers that retention.ms and delete.retention.ms wait for even if the topic sets them:"
+                                    + " names, or prefixes that end with *."),
             Setting.named(MAX_MS, SettingType.LONG, Long.toString(DEFAULT_MAX_MILLIS))
                     .validatedBy(ValueRule.atLeast(0))
-                    .documented("The longest time for which retention.consumers delays the deletion of a record."));
+                    .brokerName(BROKER_MAX_MS)
+                    .documented(
+                            "The longest time for which consumers delay the deletion of a record, in milliseconds. With 0, nothing waits for them."));
 
     private static @Nullable String violation(String value) {
         List<String> names = split(value);
@@ -53,11 +60,25 @@ public record RetentionConsumers(List<String> names, long maxMillis) {
         return value.isEmpty() ? List.of() : List.of(value.split(",", -1));
     }
 
-    /** @param configs a topic's own settings, in canonical form. No broker setting gives these a default */
+    /** Returns only the named consumers. {@code TopicSettings} knows whether the others count. */
     public static RetentionConsumers of(Map<String, String> configs) {
         String max = configs.get(MAX_MS);
         return new RetentionConsumers(
-                split(configs.getOrDefault(NAMES, "")), max == null ? DEFAULT_MAX_MILLIS : Long.parseLong(max));
+                split(configs.getOrDefault(NAMES, "")),
+                max == null ? DEFAULT_MAX_MILLIS : Long.parseLong(max),
+                false,
+                false);
+    }
+
+    /** Lets the inherited limits wait for all consumers. A topic's own value may be a legal limit. */
+    public RetentionConsumers withAll(boolean inheritsRetention, boolean inheritsTombstoneRetention) {
+        return new RetentionConsumers(
+                names, maxMillis, maxMillis > 0 && inheritsRetention, maxMillis > 0 && inheritsTombstoneRetention);
+    }
+
+    /** Whether records or tombstones wait for consumers that are not named. */
+    public boolean includesAll() {
+        return allDelayRecords || allDelayTombstones;
     }
 
     public static boolean isSetting(String name) {
@@ -91,7 +112,7 @@ public record RetentionConsumers(List<String> names, long maxMillis) {
         if (!names.stream().allMatch(next::includes)) {
             settings.add(NAMES);
         }
-        if (!names.isEmpty() && next.maxMillis < maxMillis) {
+        if ((!names.isEmpty() || includesAll()) && next.maxMillis < maxMillis) {
             settings.add(MAX_MS);
         }
         return settings;

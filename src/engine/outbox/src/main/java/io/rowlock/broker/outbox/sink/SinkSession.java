@@ -12,6 +12,7 @@ import io.rowlock.broker.outbox.source.InboxStatus;
 import io.rowlock.broker.outbox.source.Sink;
 import io.rowlock.broker.outbox.source.SinkChanges;
 import io.rowlock.broker.outbox.source.SinkStore;
+import io.rowlock.broker.partition.PartitionSettings;
 import io.rowlock.broker.security.acl.Access;
 import io.rowlock.log.compaction.CompactionConfig;
 import io.rowlock.ports.async.OutageLogger;
@@ -213,13 +214,19 @@ final class SinkSession {
     }
 
     private SinkPlan newPlan(TopicInfo topic) {
-        CompactionConfig compaction = environment.settings().apply(topic).compaction();
+        PartitionSettings settings = environment.settings().apply(topic);
+        CompactionConfig compaction = settings.compaction();
+        long delay =
+                settings.consumers().allDelayTombstones() ? settings.consumers().maxMillis() : 0;
         return new SinkPlan(
                 sink,
                 topic,
                 Divergence.restoresOf(environment.image().get(), topic.id()),
                 hasRoom() ? (int) Math.min(recordsMax, recordRoom) : 0,
-                compaction == null ? Long.MAX_VALUE : compaction.deleteRetentionMillis());
+                compaction == null
+                        ? Long.MAX_VALUE
+                        : compaction.deleteRetentionMillis()
+                                + Math.min(delay, Long.MAX_VALUE - compaction.deleteRetentionMillis()));
     }
 
     private CompletionStage<Turn> copy(TopicInfo topic) {

@@ -23,6 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,6 +48,7 @@ public final class RetentionTask {
     private final Duration interval;
     private final OutageLogger outage;
     private final AtomicBoolean running = new AtomicBoolean();
+    private volatile Supplier<CompletionStage<?>> preparation = () -> CompletableFuture.completedFuture(null);
     private volatile boolean stopped;
 
     /** @param readers a pool that may block on long reads */
@@ -70,9 +72,14 @@ public final class RetentionTask {
         this.outage = new OutageLogger(clock, LOG, "Deleting expired records").periodic();
     }
 
+    /** Lets each periodic round wait for a step that never fails, such as reading the consumers' progress. */
+    public void prepareRoundsWith(Supplier<CompletionStage<?>> step) {
+        preparation = step;
+    }
+
     /** Starts the first round after {@code delay}. */
     public void start(Duration delay) {
-        scheduler.schedule(delay, this::runRound);
+        scheduler.schedule(delay, this::prepareRound);
     }
 
     /** Starts no further round. */
@@ -84,6 +91,12 @@ public final class RetentionTask {
     public void makeRoom() {
         if (!stopped && running.compareAndSet(false, true)) {
             readers.execute(() -> new Round(true).checkFrom(0));
+        }
+    }
+
+    private void prepareRound() {
+        if (!stopped) {
+            preparation.get().thenRun(this::runRound);
         }
     }
 

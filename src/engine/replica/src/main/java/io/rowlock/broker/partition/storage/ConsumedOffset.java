@@ -8,26 +8,46 @@ import org.jspecify.annotations.Nullable;
 /** How far the consumers that a partition's retention waits for have come. Thread-safe. */
 public final class ConsumedOffset {
 
-    private record Reading(List<String> names, long offset) {}
+    private record Reading(List<String> names, long ofNamed, long ofAll) {}
 
     private volatile @Nullable Reading reading;
+    private volatile boolean released;
 
-    /** @param offset these consumers have committed everything below it */
-    public void set(RetentionConsumers consumers, long offset) {
-        reading = new Reading(consumers.names(), offset);
+    /**
+     * @param ofNamed the named consumers have committed everything below it
+     * @param ofAll so have all consumers, including the named ones
+     */
+    public void set(RetentionConsumers consumers, long ofNamed, long ofAll) {
+        reading = new Reading(consumers.names(), ofNamed, ofAll);
+        released = false;
     }
 
     public void forget() {
         reading = null;
     }
 
+    /** Lets records wait only for the named consumers, until the progress is read again. */
+    public void release() {
+        released = true;
+    }
+
+    public ConsumerHold ofRecords(RetentionConsumers consumers) {
+        return hold(consumers, consumers.allDelayRecords() && !released);
+    }
+
+    public ConsumerHold ofTombstones(RetentionConsumers consumers) {
+        return hold(consumers, consumers.allDelayTombstones());
+    }
+
     /** Holds everything unless the progress of exactly these consumers is known, as after a start or a change of the names. */
-    public ConsumerHold holdFor(RetentionConsumers consumers) {
-        if (consumers.names().isEmpty()) {
+    private ConsumerHold hold(RetentionConsumers consumers, boolean forAll) {
+        if (!forAll && consumers.names().isEmpty()) {
             return ConsumerHold.NONE;
         }
         Reading last = reading;
-        long offset = last != null && last.names().equals(consumers.names()) ? last.offset() : 0;
-        return new ConsumerHold(offset, consumers.maxMillis());
+        if (last == null || !last.names().equals(consumers.names())) {
+            return new ConsumerHold(0, consumers.maxMillis());
+        }
+        return new ConsumerHold(forAll ? last.ofAll() : last.ofNamed(), consumers.maxMillis());
     }
 }

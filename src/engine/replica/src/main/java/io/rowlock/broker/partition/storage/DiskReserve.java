@@ -120,6 +120,16 @@ public final class DiskReserve {
         return freeBytes - reserveBytes < Math.max(logBytes / 4, reserveBytes / 2);
     }
 
+    /** Whether this disk has only half of the room at which it {@linkplain #isFilling is filling}. */
+    public boolean isShort(long logBytes) {
+        return isShort(freeBytes, logBytes);
+    }
+
+    /** The same for another node's disk, if that has the same reserve. */
+    public boolean isShort(long free, long logBytes) {
+        return free - reserveBytes < Math.max(logBytes / 8, reserveBytes / 4);
+    }
+
     /** The result of the last disk check, as a clause. */
     public String describeSpace() {
         return describe(freeBytes);
