@@ -20,6 +20,8 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A consumer group on a coordinator with simulated time. */
 class ConsumerGroupTest {
@@ -141,15 +143,21 @@ class ConsumerGroupTest {
         assertThat(a.commit(before, 1)).isEqualTo(ErrorCode.STALE_MEMBER_EPOCH);
     }
 
-    @Test
-    void aMemberThatHasNotReportedItsFirstAssignmentMustStillRevokeIt() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aMemberThatHasNotReportedItsFirstAssignmentMustStillRevokeIt(boolean failsOver) {
         Member a = new Member("a").beat();
         Set<AssignedPartition> first = a.owned;
         Member b = joinLater("b");
+        if (failsOver) {
+            node.start();
+        }
 
         a.owned = Set.of();
-        assertThat(a.exchange().assignment()).hasSize(1);
-        assertThat(b.beat().owned).isEmpty();
+        for (int round = 0; round < 2; round++) {
+            assertThat(a.exchange().assignment()).isEqualTo(first);
+            assertThat(b.beat().owned).isEmpty();
+        }
 
         a.owned = first;
         a.beat();
@@ -159,12 +167,15 @@ class ConsumerGroupTest {
     }
 
     @Test
-    void aMemberThatNeverTakesItsFirstAssignmentReleasesItWithTheNextHeartbeat() {
+    void aMemberThatNeverTakesItsFirstAssignmentReleasesItAfterASessionTimeout() {
         Member a = new Member("a").beat();
         Member b = joinLater("b");
-
         a.owned = Set.of();
+
+        node.elapse(Duration.ofSeconds(30));
         a.exchange();
+        assertThat(b.beat().owned).isEmpty();
+        node.elapse(Duration.ofSeconds(15));
         a.exchange();
 
         assertThat(b.beat().owned).hasSize(1);

@@ -255,7 +255,7 @@ final class SimulatedConsumer {
         boolean full = sendAll || epoch == 0;
         sendAll = false;
         Set<AssignedPartition> reported =
-                world.bug == ConsumerGroupSimulation.Bug.REVOCATION_NOT_AWAITED ? Set.of() : acknowledged;
+                world.bug == ConsumerGroupSimulation.Bug.REVOCATION_NOT_AWAITED ? assignment : acknowledged;
         HeartbeatCommand command = command(
                 id,
                 instanceId,

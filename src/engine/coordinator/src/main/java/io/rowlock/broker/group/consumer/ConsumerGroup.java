@@ -2,7 +2,6 @@ package io.rowlock.broker.group.consumer;
 
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.config.group.GroupSettings;
-import io.rowlock.broker.coordinator.store.group.AssignedPartition;
 import io.rowlock.broker.coordinator.store.group.EpochGroupSnapshot;
 import io.rowlock.broker.coordinator.store.group.EpochMemberSnapshot;
 import io.rowlock.broker.coordinator.store.group.GroupSnapshot;
@@ -30,19 +29,20 @@ import io.rowlock.broker.group.model.MemberClaim;
 import io.rowlock.protocol.ErrorCode;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The state machine of a consumer group (KIP-848). During a migration, it also has members that use the classic
  * protocol.
  *
- * <p>A member that has been sent an assignment, but still reports no partitions, must revoke those that it loses. If it
- * keeps none, they move at once, as they always do in Kafka. Two members can then briefly own one partition.
+ * <p>A member that has been sent an assignment, but still reports no partitions, keeps it until it has confirmed it. In Kafka, its
+ * partitions move at once, so two members can briefly own one.
  *
  * <p>Unlike in Kafka, a static classic member that rejoins without its instance id receives {@code INVALID_REQUEST},
  * because a member id belongs to one instance id. A first JoinGroup with empty metadata receives
@@ -56,8 +56,8 @@ public final class ConsumerGroup extends EpochGroup implements ClassicProtocol {
     private final ClassicGroupSettings classicSettings;
     private final ClassicRequests classic;
     private final RegexSubscriptions patterns = new RegexSubscriptions(this);
-    /** The members that have not reported their assigned partitions as owned. */
-    private final Set<EpochMember> unconfirmed = new HashSet<>();
+    /** The members that have not reported their assigned partitions as owned, with the time at which those were first sent. */
+    private final Map<EpochMember, Long> unconfirmed = new HashMap<>();
 
     /** @param classicSettings apply to classic members, and to the conversion to a classic group */
     public ConsumerGroup(EpochGroupSnapshot stored, GroupContext context, ClassicGroupSettings classicSettings) {
@@ -111,8 +111,8 @@ public final class ConsumerGroup extends EpochGroup implements ClassicProtocol {
             membership().update(effects, member, command.applyTo(member.metadata(), settings.sessionTimeoutMs()));
         }
         boolean matching = patterns.refresh(member, command.matcher());
-        if (upToDate) {
-            membership().reconcile(effects, member, owned(effects, member, command));
+        if (upToDate && !mayStillTakeAssignment(effects, member, command)) {
+            membership().reconcile(effects, member, command::mayOwn);
         }
         boolean waiting = matching
                 || !upToDate
@@ -126,36 +126,40 @@ public final class ConsumerGroup extends EpochGroup implements ClassicProtocol {
                 waiting
                         ? Math.min(WAITING_INTERVAL_MS, settings.heartbeatIntervalMs())
                         : settings.heartbeatIntervalMs(),
-                needsAssignment(member, command) || !upToDate
+                needsAssignment(effects, member, command) || !upToDate
                         ? member.current().assigned().keySet()
                         : null);
         member.respond(effects, callback, result, HeartbeatResult::failure);
     }
 
     /**
-     * Returns which partitions the member may own when the response reaches it. librdkafka reports none while it fetches the metadata
-     * of its first assignment, and then takes that whole assignment. Such a member must revoke what it loses, unless it retains nothing:
-     * a client that never received the assignment would not acknowledge an empty one.
+     * Whether the member may be about to take partitions that it does not report. librdkafka reports none while it fetches the metadata of
+     * its first assignment, and then takes that whole assignment. Its report would look like a revocation, and a client that never received
+     * the assignment would not acknowledge an empty one. So the member first confirms what it was sent, and then revokes it as usual.
+     * A new coordinator assumes the same of every member. The wait ends after a session timeout.
      */
-    private Predicate<AssignedPartition> owned(Effects.Builder effects, EpochMember member, HeartbeatCommand command) {
-        Predicate<AssignedPartition> reported = command::mayOwn;
-        if (command.epoch() == EpochMember.JOIN_EPOCH || !unconfirmed.contains(member) || !command.confirms(Set.of())) {
-            return reported;
+    private boolean mayStillTakeAssignment(Effects.Builder effects, EpochMember member, HeartbeatCommand command) {
+        if (command.epoch() == EpochMember.JOIN_EPOCH || !command.confirms(Set.of())) {
+            return false;
         }
-        updateTarget(effects);
-        Predicate<AssignedPartition> sent = member.current().assigned().keySet()::contains;
-        return nextAssignment(member, sent).assigned().isEmpty() ? reported : sent;
+        Long since = member.hasUndeliveredAssignment() ? Long.valueOf(effects.nowNanos()) : unconfirmed.get(member);
+        return since != null
+                && effects.nowNanos() - since
+                        < TimeUnit.MILLISECONDS.toNanos(member.metadata().sessionTimeoutMs())
+                && member.current().assigned().keySet().stream()
+                        .anyMatch(each -> isEligible(member, each)
+                                && (isImageBehind() || context().image().topic(each.topicId()) != null));
     }
 
     /** Repeats an assignment until it is confirmed, because librdkafka resends a heartbeat unchanged after a lost response. */
-    private boolean needsAssignment(EpochMember member, HeartbeatCommand command) {
+    private boolean needsAssignment(Effects.Builder effects, EpochMember member, HeartbeatCommand command) {
         boolean undelivered = member.hasUndeliveredAssignment();
         if (command.confirms(member.current().assigned().keySet())) {
             unconfirmed.remove(member);
         } else if (undelivered) {
-            unconfirmed.add(member);
+            unconfirmed.put(member, effects.nowNanos());
         }
-        return command.isFull() || undelivered || unconfirmed.contains(member);
+        return command.isFull() || undelivered || unconfirmed.containsKey(member);
     }
 
     private EpochMember join(Effects.Builder effects, HeartbeatCommand command, int sessionTimeoutMs) {
