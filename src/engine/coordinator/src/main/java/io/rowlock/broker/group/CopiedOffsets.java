@@ -51,7 +51,11 @@ final class CopiedOffsets {
             callback.accept(ErrorCode.NONE);
             return;
         }
-        OffsetCopy copy = new OffsetCopy(groupId, offsets, readAtMillis, failbacks(image, offsets));
+        OffsetCopy copy = new OffsetCopy(
+                groupId,
+                offsets,
+                readAtMillis,
+                failbacks(image, offsets, group.isActiveInSource() ? readAtMillis : -1));
         coordinator.submit(
                 groupId,
                 Runnable::run,
@@ -62,12 +66,21 @@ final class CopiedOffsets {
                 callback);
     }
 
-    private static Map<UUID, Long> failbacks(MetadataImage image, List<OffsetCommit> offsets) {
+    /**
+     * Somebody reads a mirror topic with the id of a group that still runs in the source. After a failover, that group would continue at
+     * the reader's offsets. The source's commits therefore replace local ones while the topic is being copied.
+     *
+     * @param activeAtMillis when the group was found to have committed in the source, or -1
+     */
+    private static Map<UUID, Long> failbacks(MetadataImage image, List<OffsetCommit> offsets, long activeAtMillis) {
         Map<UUID, Long> times = new HashMap<>();
         for (OffsetCommit offset : offsets) {
             times.computeIfAbsent(offset.key().topicId(), id -> {
                 TopicInfo topic = image.topic(id);
-                return topic == null ? -1 : LinkedTopic.failbackMillis(topic.configs());
+                Map<String, String> configs = topic == null ? Map.of() : topic.configs();
+                LinkedTopic link = LinkedTopic.of(configs);
+                boolean isCopying = link != null && link.state() == LinkedTopic.State.COPYING;
+                return Math.max(LinkedTopic.failbackMillis(configs), isCopying ? activeAtMillis : -1);
             });
         }
         return times;

@@ -26,8 +26,8 @@ import java.util.stream.Collectors;
 /**
  * Serves LinkOffsets on the coordinator of the groups.
  *
- * <p>A group stops following its source at its first local member or commit. Its offsets are then only compared with
- * the source's. Before the promotion, any difference is a problem. Afterwards, only a lower offset or a further commit
+ * <p>A group stops following its source at its first local member or commit, unless it goes on committing in the source before the
+ * promotion. Its offsets are then only compared with the source's. Before the promotion, any difference is a problem. Afterwards, only a lower offset or a further commit
  * in the source is one.
  */
 record OffsetReceiver(LinkEnvironment node) {

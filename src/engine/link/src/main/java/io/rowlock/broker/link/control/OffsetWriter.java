@@ -102,8 +102,9 @@ final class OffsetWriter {
             return CompletableFuture.completedFuture(true);
         }
         List<CopiedGroup> chunk = groups.subList(0, Math.min(groups.size(), GROUPS_PER_REQUEST));
-        LinkOffsetsRequest request =
-                new LinkOffsetsRequest().setReadAtMs(readAtMillis).setGroups(chunk);
+        LinkOffsetsRequest request = new LinkOffsetsRequest()
+                .setReadAtMs(readAtMillis)
+                .setGroups(chunk.stream().map(this::withActivity).toList());
         return timeout.call(
                         TIMEOUT,
                         limit -> node.peers()
@@ -126,6 +127,14 @@ final class OffsetWriter {
                 })
                 .thenCompose(
                         done -> send(coordinator, groups.subList(chunk.size(), groups.size()), readAtMillis, findings));
+    }
+
+    private CopiedGroup withActivity(CopiedGroup group) {
+        return new CopiedGroup()
+                .setGroupId(group.groupId())
+                .setShare(group.share())
+                .setOffsets(group.offsets())
+                .setIsActiveInSource(changed.contains(group.groupId()));
     }
 
     private void onResult(Written result, boolean diverged, List<LinkFinding> findings) {

@@ -67,19 +67,30 @@ class LinkReportsTest extends LinkScenario {
     }
 
     @Test
-    void aGroupThatRunsInBothClustersIsAProblem() {
-        start();
-        advance(5);
-        commitHere(0);
+    void aGroupThatCommitsInTheSourceReplacesTheOffsetsOfALocalReader() {
+        startWithOffset(5);
+        commitHere(9);
         advance(10);
-        assertThat(problems()).as("the group may just have moved").isEmpty();
+        assertThat(groupOffset()).as("the group may just have moved").isEqualTo(9);
 
+        first().write(10, -1, false);
         source.commit();
         advance(10);
-        assertThat(problems()).singleElement().asString().contains("group group", "used here too");
+
+        assertThat(groupOffset()).isNotEqualTo(9);
+        assertThat(status().groups()).isOne();
+        assertThat(problems()).isEmpty();
+    }
+
+    @Test
+    void aFailoverNamesAGroupWithOtherOffsetsThanInTheSource() {
+        startWithOffset(5);
+        commitHere(9);
+        advance(40);
         cluster.nodes.forEach(node -> source.setReachable(node, false));
         cluster.node(1).kill();
         advance(60);
+
         assertThat(alter(LinkOperation.FAILOVER).findings().toString()).contains("used here too");
     }
 

@@ -11,7 +11,7 @@ import java.util.UUID;
  *
  * @param offsets all belong to that group; at least one
  * @param readAtMillis when the link read them
- * @param failbackMillis by topic id, when a reverse link took over an existing topic. Earlier commits in it do not count as local
+ * @param failbackMillis by topic id, the time before which commits do not count as local, such as when a reverse link took over the topic
  */
 public record OffsetCopy(
         String groupId, List<OffsetCommit> offsets, long readAtMillis, Map<UUID, Long> failbackMillis) {
