@@ -2590,7 +2590,7 @@ components:
         progressAtMs:
           description: When an offset last moved. Null if that is unknown.
           type: [integer, 'null']
-        retentionWaits: {description: Whether the topic's `retention.consumers` names it., type: boolean}
+        retentionWaits: {description: Whether retention or compaction waits for it., type: boolean}
         expiresAtMs:
           description: When retention by time may delete its first unread record, or null.
           type: [integer, 'null']

@@ -240,7 +240,7 @@ public final class Broker {
         this.features = List.of(
                 new RecordAssembly(context, coordinators, consumers, fetchSessionBytesMax),
                 topics,
-                new ClusterAssembly(context, description),
+                new ClusterAssembly(context, description, consumers),
                 coordinators,
                 new GroupAssembly(context, coordinators, topics),
                 shares,

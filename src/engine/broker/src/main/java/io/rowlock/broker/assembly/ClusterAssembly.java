@@ -24,6 +24,7 @@ import io.rowlock.broker.api.replicas.DescribeProducersHandler;
 import io.rowlock.broker.api.replicas.ElectLeadersHandler;
 import io.rowlock.broker.api.replicas.ListPartitionReassignmentsHandler;
 import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.lag.RetentionHolds;
 import io.rowlock.broker.partition.ReplicaManager;
 import io.rowlock.broker.partition.reporting.DirectoryContents;
 import io.rowlock.protocol.ApiKey;
@@ -33,10 +34,12 @@ import java.util.function.Supplier;
 public final class ClusterAssembly implements FeatureAssembly {
 
     private final BrokerContext node;
+    private final RetentionHolds holds;
     private final NodeDescription description;
 
-    public ClusterAssembly(BrokerContext node, NodeDescription description) {
+    public ClusterAssembly(BrokerContext node, NodeDescription description, ConsumerAssembly consumers) {
         this.node = node;
+        this.holds = consumers.holds();
         this.description = description;
     }
 
@@ -95,6 +98,7 @@ public final class ClusterAssembly implements FeatureAssembly {
                         image,
                         node.staticSettings(),
                         node.partitions(),
+                        holds,
                         node.clock(),
                         node.requestReaders()));
         apis.serve(

@@ -64,6 +64,10 @@ public final class ConsumerAssembly implements FeatureAssembly {
         survey.reader().addSource(name, relay);
     }
 
+    RetentionHolds holds() {
+        return holds;
+    }
+
     OvertakenFetches overtakenFetches() {
         return overtaken;
     }

@@ -23,6 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -193,21 +194,47 @@ public final class RetentionHolds {
 
     private void apply(TopicInfo topic, List<ConsumerProgress> all, long deadline) {
         RetentionConsumers names = RetentionConsumers.of(topic.configs());
-        List<ConsumerProgress> named =
-                all.stream().filter(each -> each.isIn(names)).toList();
         List<ConsumerProgress> permanent =
                 all.stream().filter(each -> !each.isTemporary()).toList();
-        // A consumer that is deployed late must find what was produced for it. Those of a mirror topic run in the
-        // source cluster.
-        boolean allKnown = names.names().stream()
-                .allMatch(name -> !LinkedTopic.isLinked(topic.configs())
-                        && (RetentionConsumers.isPrefix(name) || named.stream().anyMatch(each -> each.isNamed(name))));
+        // The consumers of a mirror topic run in the source cluster, so its named ones hold all tombstones until its
+        // promotion.
+        boolean allKnown = knowsAll(names, all) && (names.names().isEmpty() || !LinkedTopic.isLinked(topic.configs()));
+        List<ConsumerProgress> named =
+                all.stream().filter(each -> each.isIn(names)).toList();
         replicasOf(topic).forEach(each -> {
             long ofNamed = allKnown ? firstUnread(each, named, deadline).offset() : 0;
             NextRecord ofOthers = firstUnread(each, permanent, deadline);
             each.consumed().set(names, ofNamed, Math.min(ofNamed, ofOthers.offset()));
             release.setDelayed(each, mayHaveExpired(each, ofOthers));
         });
+    }
+
+    /** A named consumer that is deployed late must find what was produced for it. */
+    private static boolean knowsAll(RetentionConsumers names, List<ConsumerProgress> consumers) {
+        return names.names().stream()
+                .allMatch(name ->
+                        RetentionConsumers.isPrefix(name) || consumers.stream().anyMatch(each -> each.isNamed(name)));
+    }
+
+    /** Reads from which offset a topic's records would wait under other settings, by partition. */
+    public CompletionStage<ToLongFunction<Partition>> firstHeld(TopicInfo topic, RetentionConsumers settings) {
+        if (settings.names().isEmpty() && !settings.allDelayRecords()) {
+            return CompletableFuture.completedFuture(partition -> Long.MAX_VALUE);
+        }
+        return reader.read(List.of(topic))
+                .thenApplyAsync(
+                        reading -> {
+                            List<ConsumerProgress> holders = reading.consumers().stream()
+                                    .filter(each -> each.delaysRecords(settings))
+                                    .toList();
+                            boolean allKnown = knowsAll(settings, holders)
+                                    || !reading.unreadDatabases().isEmpty();
+                            long deadline = inspector.deadline();
+                            return partition -> allKnown
+                                    ? firstUnread(partition, holders, deadline).offset()
+                                    : 0;
+                        },
+                        survey.thread());
     }
 
     private boolean mayHaveExpired(Partition partition, NextRecord unread) {

@@ -9,6 +9,7 @@ import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
+import io.rowlock.broker.api.configs.ResourceTypes;
 import io.rowlock.broker.cluster.store.NewTopic;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.DescribeConsumersRequest;
@@ -21,6 +22,8 @@ import io.rowlock.protocol.message.InitProducerIdResponse;
 import io.rowlock.protocol.message.JoinGroupRequest;
 import io.rowlock.protocol.message.JoinGroupResponse;
 import io.rowlock.protocol.message.OffsetCommitResponse;
+import io.rowlock.protocol.message.PreviewConfigsRequest;
+import io.rowlock.protocol.message.PreviewConfigsResponse;
 import io.rowlock.protocol.message.SyncGroupRequest;
 import io.rowlock.protocol.message.SyncGroupResponse;
 import io.rowlock.protocol.record.CompressionType;
@@ -310,7 +313,7 @@ class ConsumerScenariosTest {
                 .startsWith(
                         "consumer-stalled: A consumer of topic orders is running, but has never committed in partition 0")
                 .endsWith("It is the group billing.");
- }
+    }
 
     private void inheritAShortRetention() {
         site.world.settings.put("log.retention.ms", "10000");
@@ -350,6 +353,30 @@ class ConsumerScenariosTest {
         site.advance(10);
 
         assertThat(site.start(TOPIC)).isOne();
+    }
+
+    private long estimate(String name, String value) {
+        PreviewConfigsRequest request = new PreviewConfigsRequest()
+                .setResourceType(ResourceTypes.TOPIC)
+                .setResourceName(TOPIC)
+                .setConfigs(List.of(new PreviewConfigsRequest.PreviewedConfig()
+                        .setName(name)
+                        .setValue(value)));
+        return site.call(0, request, PreviewConfigsResponse.class, response -> response.countedPartitions() == 1)
+                .records();
+    }
+
+    @Test
+    void theEstimateOfAChangeCountsOnlyWhatNoConsumerHolds() {
+        inheritAShortRetention();
+        start(Map.of());
+        site.write(TOPIC, "a", "b", "c");
+        commit("billing", 1);
+        site.advance(30);
+
+        assertThat(estimate("retention.consumers.max.ms", "60000")).isOne();
+        assertThat(estimate("retention.consumers.max.ms", "1000")).isEqualTo(3);
+        assertThat(estimate("retention.ms", "20000")).as("it ends the wait").isEqualTo(3);
     }
 
     @Test

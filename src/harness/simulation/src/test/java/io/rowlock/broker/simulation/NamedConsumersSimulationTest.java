@@ -28,10 +28,10 @@ class NamedConsumersSimulationTest {
     @SafetyTier
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
-        a database that does not respond has no consumers | lag.RetentionHolds               | !reading.unreadDatabases().isEmpty() | false
-        a name without progress holds nothing             | lag.RetentionHolds               | allKnown ? firstUnread               | true ? firstUnread
-        unknown progress holds nothing                    | partition.storage.ConsumedOffset | last.offset() : 0                    | last.offset() : Long.MAX_VALUE
-        the bucket does not wait                          | backup.upload.IndexUpdate        | partition.retention()                | partition.settings().log().retention()
+        a database that does not respond has no consumers | lag.RetentionHolds               | if (reading.unreadDatabases().isEmpty()) | if (true)
+        a name without progress holds nothing             | lag.RetentionHolds               | ofNamed = allKnown ?                     | ofNamed = true ?
+        unknown progress holds nothing                    | partition.storage.ConsumedOffset | new ConsumerHold(0,                      | new ConsumerHold(Long.MAX_VALUE,
+        the bucket does not wait                          | backup.upload.IndexUpdate        | partition.retention()                    | partition.settings().log().retention()
         """)
     void findsAPlantedBug(String bug, String type, String original, String replacement) throws Exception {
         simulation.assertFinds(bug, new Change(type, original, replacement), NamedConsumersSimulation.RULE);

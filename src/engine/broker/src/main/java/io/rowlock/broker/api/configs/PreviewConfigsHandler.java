@@ -12,6 +12,7 @@ import io.rowlock.broker.cluster.store.ConfigResource;
 import io.rowlock.broker.config.BrokerOverrides;
 import io.rowlock.broker.config.BrokerSettings;
 import io.rowlock.broker.config.TopicSettings;
+import io.rowlock.broker.lag.RetentionHolds;
 import io.rowlock.broker.partition.Partition;
 import io.rowlock.broker.partition.ReplicaManager;
 import io.rowlock.ports.Clock;
@@ -31,6 +32,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 
 /** PreviewConfigs, Rowlock's own API: counts the records that a change of settings deletes in the partitions that this node leads. */
 public record PreviewConfigsHandler(
@@ -38,6 +40,7 @@ public record PreviewConfigsHandler(
         Supplier<MetadataImage> image,
         BrokerSettings staticSettings,
         ReplicaManager partitions,
+        RetentionHolds holds,
         Clock clock,
         Executor readers)
         implements ApiHandler<PreviewConfigsRequest, PreviewConfigsResponse> {
@@ -122,7 +125,13 @@ public record PreviewConfigsHandler(
             RetentionChange change =
                     new RetentionChange(TopicSettings.resolve(topic.configs(), before), after.apply(topic), nextCheck);
             if (change.canDelete() && !LinkedTopic.isLinked(topic.configs())) {
-                topic.partitions().stream().filter(selected).forEach(info -> counts.add(count(change, topic, info)));
+                CompletionStage<ToLongFunction<Partition>> held =
+                        topic.partitions().stream().anyMatch(info -> info.leader() == self)
+                                ? holds.firstHeld(topic, change.after().retentionConsumers())
+                                : CompletableFuture.completedFuture(partition -> Long.MAX_VALUE);
+                topic.partitions().stream()
+                        .filter(selected)
+                        .forEach(info -> counts.add(count(change, topic, info, held)));
             }
         }
         return Stages.forEach(counts, each -> each).thenApply(all -> {
@@ -145,12 +154,16 @@ public record PreviewConfigsHandler(
 
     /** Empty if this node cannot count the partition. The client reports those that no node has counted. */
     private CompletionStage<Optional<RetentionChange.Count>> count(
-            RetentionChange change, TopicInfo topic, PartitionInfo info) {
+            RetentionChange change,
+            TopicInfo topic,
+            PartitionInfo info,
+            CompletionStage<ToLongFunction<Partition>> held) {
         Partition partition = partitions.find(topic.id(), "", info.index()).partition();
         if (partition == null || info.leader() != self) {
             return CompletableFuture.completedFuture(Optional.empty());
         }
-        return Stages.supply(Runnable::run, () -> change.count(partition))
+        return held.thenCompose(firstHeld ->
+                        Stages.supply(readers, () -> change.count(partition, firstHeld.applyAsLong(partition))))
                 .thenCompose(count -> count)
                 .handle((count, failure) -> {
                     if (failure != null) {

@@ -2,6 +2,7 @@ package io.rowlock.broker.api.configs;
 
 import io.rowlock.broker.config.TopicSettings;
 import io.rowlock.broker.config.topic.DeletionProtection;
+import io.rowlock.broker.config.topic.RetentionConsumers;
 import io.rowlock.broker.partition.Partition;
 import io.rowlock.broker.partition.PartitionView;
 import io.rowlock.broker.partition.remote.TimestampLookup;
@@ -32,9 +33,11 @@ record RetentionChange(TopicSettings before, TopicSettings after, long atMillis)
         return lowers(TopicSettings::retentionMs)
                 || (after.cleanupDelete()
                         && after.retentionMs() >= 0
-                        && !before.retentionConsumers()
-                                .shortenedIn(after.retentionConsumers())
-                                .isEmpty());
+                        && shortensWait(before.retentionConsumers(), after.retentionConsumers()));
+    }
+
+    private static boolean shortensWait(RetentionConsumers before, RetentionConsumers after) {
+        return !before.shortenedIn(after).isEmpty() || (before.allDelayRecords() && !after.allDelayRecords());
     }
 
     private boolean lowers(ToLongFunction<TopicSettings> limit) {
@@ -53,8 +56,12 @@ record RetentionChange(TopicSettings before, TopicSettings after, long atMillis)
                 && !after.tiering().enabled();
     }
 
-    /** For a leader. Blocks on the local disk. */
-    CompletionStage<Count> count(Partition partition) throws IOException {
+    /**
+     * For a leader. Blocks on the local disk.
+     *
+     * @param firstHeld the offset from which records wait for consumers after the change
+     */
+    CompletionStage<Count> count(Partition partition, long firstHeld) throws IOException {
         PartitionView view = partition.view();
         LogSnapshot log = view.leaderLog();
         if (partition.settings().remote().tiered()
@@ -64,16 +71,34 @@ record RetentionChange(TopicSettings before, TopicSettings after, long atMillis)
         long start = partition.startOffset(log);
         long end = Math.max(start, view.highWatermark());
         long bySize = Math.max(endsTiering() ? log.startOffset() : start, startBySize(partition, log, end));
-        long cutoff = Math.max(0, atMillis - after.retentionMs());
-        long byArrival = partition.remote().arrivals(partition, log).firstOffsetSince(cutoff);
-        CompletionStage<Long> byAge = expiresSooner()
-                ? TimestampLookup.firstAtOrAfter(partition, log, cutoff, end)
-                        .thenApply(found -> Math.min(
-                                byArrival, found.map(TimestampOffset::offset).orElse(end)))
-                : CompletableFuture.completedFuture(start);
+        CompletionStage<Long> byAge =
+                expiresSooner() ? startByAge(partition, log, end, firstHeld) : CompletableFuture.completedFuture(start);
         return byAge.thenApply(offset -> Math.max(offset, bySize))
                 .thenApply(kept -> new Count(
                         kept - start, Math.min(kept, log.startOffset()) - start, beginsCompaction() ? end - kept : 0));
+    }
+
+    private CompletionStage<Long> startByAge(Partition partition, LogSnapshot log, long end, long firstHeld)
+            throws IOException {
+        long cutoff = Math.max(0, atMillis - after.retentionMs());
+        CompletionStage<Long> unexpired = firstSince(partition, log, end, cutoff);
+        return firstHeld >= end
+                ? unexpired
+                : unexpired.thenCombine(
+                        firstSince(
+                                partition,
+                                log,
+                                end,
+                                Math.max(0, cutoff - after.retentionConsumers().maxMillis())),
+                        (first, firstWithinWait) -> Math.min(first, Math.max(firstHeld, firstWithinWait)));
+    }
+
+    private static CompletionStage<Long> firstSince(Partition partition, LogSnapshot log, long end, long millis)
+            throws IOException {
+        long byArrival = partition.remote().arrivals(partition, log).firstOffsetSince(millis);
+        return TimestampLookup.firstAtOrAfter(partition, log, millis, end)
+                .thenApply(found ->
+                        Math.min(byArrival, found.map(TimestampOffset::offset).orElse(end)));
     }
 
     private long startBySize(Partition partition, LogSnapshot log, long end) throws IOException {

@@ -44,7 +44,7 @@ public final class ConsumerRoutes {
             @Schema("When an offset last moved. Null if that is unknown.") @Nullable
             Long progressAtMs,
 
-            @Schema("Whether the topic's `retention.consumers` names it.")
+            @Schema("Whether retention or compaction waits for it.")
             boolean retentionWaits,
 
             @Schema("When retention by time may delete its first unread record, or null.") @Nullable
