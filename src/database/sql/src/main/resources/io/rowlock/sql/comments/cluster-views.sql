@@ -203,7 +203,7 @@ COMMENT ON COLUMN rowlock.v_consumers.database IS '`cluster`, or the attached da
 COMMENT ON COLUMN rowlock.v_consumers.is_running IS 'Whether it has members or is open, or has recently moved an offset without members.';
 COMMENT ON COLUMN rowlock.v_consumers.records_per_second IS 'Its progress between the last two surveys.';
 COMMENT ON COLUMN rowlock.v_consumers.last_progress_at IS 'When it last moved an offset; null if that is unknown.';
-COMMENT ON COLUMN rowlock.v_consumers.holds_retention IS 'Whether the topic''s `retention.consumers` names it.';
+COMMENT ON COLUMN rowlock.v_consumers.holds_retention IS 'Whether retention or compaction waits for it.';
 COMMENT ON COLUMN rowlock.v_consumers.overtaken_at IS 'From when the limit on the age may delete its first unread record; otherwise null.';
 COMMENT ON COLUMN rowlock.v_consumers.lost_records IS 'The deleted offsets that it has neither committed nor skipped yet.';
 COMMENT ON COLUMN rowlock.v_consumers.partitions_beyond_end IS 'The number of partitions in which its offset is beyond the end.';
@@ -287,7 +287,7 @@ COMMENT ON COLUMN rowlock.v_deletion.waits_for IS 'What delays the next erasure;
 COMMENT ON COLUMN rowlock.v_deletion.other_copies IS
     'The inboxes, materialized tables and `*_parked` views in this database that may still have the topic''s records; otherwise null.';
 COMMENT ON COLUMN rowlock.v_deletion.held_by IS
-    'The consumers in `retention.consumers` that have unread records, and the names there that match no consumer; otherwise null.';
+    'The consumers that retention waits for and that have unread records, and the names in `retention.consumers` that match no consumer; otherwise null.';
 COMMENT ON COLUMN rowlock.v_deletion.held_from IS 'The timestamp of their oldest such record. Retention and the removal of tombstones wait from there on.';
 
 COMMENT ON VIEW rowlock.v_topic_restores IS 'One row for each topic that `rowlock topic restore` has created.';

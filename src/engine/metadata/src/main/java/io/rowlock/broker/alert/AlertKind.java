@@ -96,7 +96,9 @@ public enum AlertKind {
             "Run rowlock install-sql, or restart a node for the cluster's database. Then repeat your grants. See docs/manage/outbox.md."),
     OUTBOX_FAILING(Severity.WARNING, "Check that database and the source's settings. The relay retries by itself."),
     OUTBOX_DELAYED(Severity.WARNING, "Query rowlock.v_outbox_backlog in that database for the blocked partitions."),
-    OUTBOX_PARKED(Severity.WARNING, "Query rowlock.v_outbox_parked in that database. Fix the cause, or retry or discard the rows."),
+    OUTBOX_PARKED(
+            Severity.WARNING,
+            "Query rowlock.v_outbox_parked in that database. Fix the cause, or retry or discard the rows."),
     SINK_PROBLEM(
             Severity.WARNING,
             "Fix the cause, and the sink continues. See docs/manage/outbox.md#topics-that-are-copied-into-a-database."),

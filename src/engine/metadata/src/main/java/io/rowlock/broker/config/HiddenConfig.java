@@ -1,5 +1,6 @@
 package io.rowlock.broker.config;
 
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -75,6 +76,15 @@ public enum HiddenConfig {
     public static Map<String, String> settingsOf(Map<String, String> configs) {
         Map<String, String> settings = new TreeMap<>(configs);
         settings.keySet().removeIf(HiddenConfig::isHidden);
+        return settings;
+    }
+
+    /** Like {@link #settingsOf}, with the hidden configs that say which values nobody has chosen. A backup stores these. */
+    public static Map<String, String> settingsWithOrigins(Map<String, String> configs) {
+        Map<String, String> settings = settingsOf(configs);
+        for (HiddenConfig each : List.of(AUTOMATIC_FACTOR, INHERITED_RETENTION, INHERITED_DELETE_RETENTION)) {
+            settings = each.with(settings, each.get(configs));
+        }
         return settings;
     }
 

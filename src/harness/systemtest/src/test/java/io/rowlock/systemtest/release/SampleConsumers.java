@@ -87,7 +87,10 @@ final class SampleConsumers {
     }
 
     private void awaitLag(int records) {
-        cluster.await("SELECT lag FROM rowlock.v_consumers WHERE holds_retention", Integer.toString(records));
+        cluster.await(
+                "SELECT lag FROM rowlock.v_consumers WHERE holds_retention AND kind = 'group' AND topic = '"
+                        + HELD.topic() + "'",
+                Integer.toString(records));
     }
 
     private void assertInboxDeliversAll() {

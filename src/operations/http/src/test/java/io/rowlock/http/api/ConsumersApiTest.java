@@ -22,7 +22,11 @@ class ConsumersApiTest extends OnOneNode {
         api.produce(topic, numbered(5));
         api.post("/groups/audit/reset-offsets", "{'topic':'orders','to':'latest'}");
         api.post("/groups/billing/reset-offsets", "{'topic':'orders','to':'earliest'}");
-        api.expect(204, "PATCH", topic + "/configs", "{'configs':{'retention.consumers':'billing'}}");
+        api.expect(
+                204,
+                "PATCH",
+                topic + "/configs",
+                "{'configs':{'retention.ms':'604800000','retention.consumers':'billing'}}");
 
         JsonNode all = api.get(consumers);
 

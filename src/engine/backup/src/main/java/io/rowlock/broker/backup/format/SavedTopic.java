@@ -40,8 +40,7 @@ public record SavedTopic(
         return new SavedTopic(
                 topic.id(),
                 topic.name(),
-                HiddenConfig.AUTOMATIC_FACTOR.with(
-                        HiddenConfig.settingsOf(topic.configs()), HiddenConfig.AUTOMATIC_FACTOR.get(topic.configs())),
+                HiddenConfig.settingsWithOrigins(topic.configs()),
                 lastEpoch,
                 complete,
                 topic.partitions().stream().map(PartitionInfo::targetReplicas).toList(),

@@ -83,8 +83,8 @@ final class ConfigEdits {
                 TieringRules.checkOutagePolicy(next, features.isEnabled(Feature.RECOVERY));
                 SchemaConfigs.checkAvailable(current, next, features.isEnabled(Feature.SCHEMA_VALIDATION));
                 TieringRules.check(current, next, broker, features.isEnabled(Feature.OBJECT_STORAGE));
-                return new Replace(HiddenConfig.withSettings(
-                        current, InactiveTopicConfigs.toStore(next, features.isEnabled(Feature.TOPIC_CONFIGS))));
+                return new Replace(DeletionProtection.withoutStaleMarks(HiddenConfig.withSettings(
+                        current, InactiveTopicConfigs.toStore(next, features.isEnabled(Feature.TOPIC_CONFIGS)))));
             } catch (InvalidSettingException e) {
                 return new Reject(ErrorCode.INVALID_CONFIG, String.valueOf(e.getMessage()));
             }

@@ -9,6 +9,7 @@ import io.rowlock.broker.config.definition.SettingType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -61,6 +62,17 @@ public final class DeletionProtection {
         String value = configs.get(setting.name());
         HiddenConfig inherited = INHERITED.get(setting.name());
         return value != null && (inherited == null || !value.equals(inherited.get(configs)));
+    }
+
+    /** Forgets that a limit was inherited once it has another value, so that a later return to that value counts as chosen. */
+    public static Map<String, String> withoutStaleMarks(Map<String, String> configs) {
+        Map<String, String> next = new TreeMap<>(configs);
+        INHERITED.forEach((name, mark) -> {
+            if (!Objects.equals(configs.get(name), mark.get(configs))) {
+                next.remove(mark.key());
+            }
+        });
+        return next;
     }
 
     private static void pin(Setting setting, Map<String, String> configs, List<BrokerSettings> nodes) {

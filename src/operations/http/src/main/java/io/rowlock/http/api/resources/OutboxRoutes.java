@@ -67,10 +67,7 @@ public final class OutboxRoutes {
                 .parameters(Parameters.PAGED)
                 .returnsPage(OutboxQueries.ParkedRow.class, "by id", queries::parked);
         String changeRights = "Needs Alter on the cluster, and Write on the row's topic.";
-        api.post(
-                        "/outboxes/{outbox}/parked/{row}/retry",
-                        "retryParkedRow",
-                        "Return a parked row to the outbox")
+        api.post("/outboxes/{outbox}/parked/{row}/retry", "retryParkedRow", "Return a parked row to the outbox")
                 .description(changeRights + " If the cause remains, the relay parks the row again.")
                 .parameters(ROW)
                 .returnsNothing(
