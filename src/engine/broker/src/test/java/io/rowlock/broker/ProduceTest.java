@@ -45,7 +45,7 @@ class ProduceTest extends OnOneBroker {
     private static final int VERSION = 13;
 
     ProduceTest() {
-        super(Durability.FSYNC, Map.of("record.validation", "full"));
+        super(Durability.FSYNC, Map.of());
     }
 
     private static ErrorCode error(PartitionProduceResponse response) {

@@ -108,7 +108,7 @@ public final class BrokerConfigs {
     // Producers
 
     /** Rowlock's own. */
-    public static final Setting RECORD_VALIDATION = Setting.named("record.validation", STRING, "header")
+    public static final Setting RECORD_VALIDATION = Setting.named("record.validation", STRING, "full")
             .validatedBy(oneOf("header", "full"))
             .documented("How compressed batches are validated: header accepts a batch with a plausible"
                     + " header without decompressing it, and full validates every record. The"
