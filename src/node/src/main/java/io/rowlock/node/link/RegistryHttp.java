@@ -10,6 +10,9 @@ import io.rowlock.ports.GrowingTimeout;
 import io.rowlock.protocol.link.LinkSettingNames;
 import io.rowlock.registry.rest.ExportJson;
 import io.rowlock.registry.rules.RegistryException;
+import io.rowlock.schema.source.SourceApi;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.URI;
@@ -17,11 +20,14 @@ import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Base64;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * Sends GET requests to the registry of a link's source. It follows no redirect, which would pass the login on. Its errors are
  * {@link LinkException}s, and quote neither the login nor a response. Thread-safe and blocking.
  */
-final class RegistryHttp {
+final class RegistryHttp implements SourceApi {
 
     static final int RESPONSE_BYTES_MAX = 16 << 20;
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
@@ -120,6 +126,44 @@ final class RegistryHttp {
         } finally {
             timeout.onEnd(start, limit);
         }
+    }
+
+    @Override
+    public Optional<List<String>> subjects(String path) {
+        return list(path, element -> {
+            if (!(element instanceof String name)) {
+                throw failure(path, "The response is not a list of subjects");
+            }
+            return name;
+        });
+    }
+
+    @Override
+    public Optional<List<Version>> versions(String path) {
+        return list(path, element -> {
+            if (element instanceof JsonObject json
+                    && json.getValue("subject") instanceof String subject
+                    && json.getValue("version") instanceof Integer number
+                    && number > 0) {
+                return new Version(subject, number);
+            }
+            throw failure(path, "The response is not a list of subjects and versions");
+        });
+    }
+
+    private <T> Optional<List<T>> list(String path, Function<Object, T> reader) {
+        return get(path, JsonArray.class).map(array -> {
+            List<T> items = new ArrayList<>();
+            for (Object element : array) {
+                items.add(reader.apply(element));
+            }
+            return items;
+        });
+    }
+
+    @Override
+    public Optional<Integer> maxId(String path) {
+        return get(path, JsonObject.class).map(json -> json.getValue("maxId") instanceof Integer id ? id : 0);
     }
 
     boolean wasThrottledSince(long nanos) {

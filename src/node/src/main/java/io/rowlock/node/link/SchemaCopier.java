@@ -16,7 +16,7 @@ import io.rowlock.registry.rules.Export;
 import io.rowlock.registry.rules.ImportPlan;
 import io.rowlock.registry.rules.ImportPlan.Obstacle;
 import io.rowlock.registry.rules.RegistryException;
-import io.rowlock.registry.store.SchemaEntry;
+import io.rowlock.registry.rules.SkippedIds;
 import io.rowlock.registry.store.SettingsEntry;
 import io.rowlock.registry.store.StoreUnavailableException;
 import java.util.ArrayList;
@@ -147,12 +147,11 @@ public final class SchemaCopier implements MetadataCopier {
         if (!imports(link)) {
             return CompletableFuture.completedFuture(null);
         }
-        return registry.writeImported(stored -> stored.lastId() > Integer.MAX_VALUE - 2 * IDS_SKIPPED_AT_FAILOVER
-                        ? new Decision<>(false, List.of())
-                        : new Decision<>(
-                                true,
-                                List.of(new SchemaEntry(
-                                        stored.lastId() + IDS_SKIPPED_AT_FAILOVER, "skipped", null, null, 0))))
+        return registry.writeImported(stored -> SkippedIds.upTo(
+                        stored,
+                        stored.lastId() > Integer.MAX_VALUE - 2 * IDS_SKIPPED_AT_FAILOVER
+                                ? 0
+                                : stored.lastId() + IDS_SKIPPED_AT_FAILOVER))
                 .<Void>thenApply(skipped -> null)
                 .exceptionallyCompose(failure -> CompletableFuture.failedFuture(explain(failure)));
     }
@@ -174,8 +173,17 @@ public final class SchemaCopier implements MetadataCopier {
                         + blocking.get(0).message()
                         + (blocking.size() > 1 ? " rowlock link check lists " + (blocking.size() - 1) + " more." : ""));
             }
-            return plan.changesNothing() ? CompletableFuture.completedFuture(null) : write(scope.link(), export);
+            CompletionStage<Void> written =
+                    plan.changesNothing() ? CompletableFuture.completedFuture(null) : write(scope.link(), export);
+            return written.thenCompose(done -> skipIds(content.lastUsedId()));
         });
+    }
+
+    private CompletionStage<Void> skipIds(int lastUsedId) {
+        return registry.image().lastId() >= lastUsedId
+                ? CompletableFuture.completedFuture(null)
+                : registry.writeImported(stored -> SkippedIds.upTo(stored, lastUsedId))
+                        .<Void>thenApply(skipped -> null);
     }
 
     private CompletionStage<ImportPlan> plan(Export export) {

@@ -12,6 +12,8 @@ import io.rowlock.registry.rest.ExportJson;
 import io.rowlock.registry.rules.Export;
 import io.rowlock.registry.rules.RegistryException;
 import io.rowlock.registry.rules.RegistryLimits;
+import io.rowlock.schema.source.SourceApi;
+import io.rowlock.schema.source.SourceInventory;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
@@ -42,7 +44,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reads the registry of one link, and remembers its content. Confluent's API has no feed of changes. Each read therefore lists the
  * latest versions, and requests only the subjects whose latest version has changed. It also requests a few others in turn, to find
- * changed configs and deletions of older versions. Thread-safe and non-blocking.
+ * changed configs and deletions of older versions. A {@link SourceInventory} finds what the lists leave out. Thread-safe and non-blocking.
  */
 final class SourceRegistry {
 
@@ -68,10 +70,12 @@ final class SourceRegistry {
      * The result of a read.
      *
      * @param subjects includes the global config
-     * @param unread the number of subjects for which the time did not suffice
+     * @param unread the number of subjects for which the time did not suffice. An unfinished search for unlisted ones counts as 1
      * @param throttled whether the registry has limited the rate of requests
+     * @param lastUsedId the highest id that the source may have used
      */
-    record Content(List<SourceSubject> subjects, List<LinkFinding> findings, int unread, boolean throttled) {}
+    record Content(
+            List<SourceSubject> subjects, List<LinkFinding> findings, int unread, boolean throttled, int lastUsedId) {}
 
     /** Ends the read of a subject. */
     private static final class OutOfTimeException extends RuntimeException {
@@ -94,6 +98,7 @@ final class SourceRegistry {
     /** The versions so far of the subjects whose read has not ended, so that a long subject completes over several reads. */
     private final Map<String, Map<Integer, Export.Version>> partial = new ConcurrentHashMap<>();
 
+    private final SourceInventory inventory = new SourceInventory(SourceRegistry::isImportable);
     private final AtomicInteger turn = new AtomicInteger();
     private volatile @Nullable RegistryHttp client;
 
@@ -180,9 +185,37 @@ final class SourceRegistry {
             return required(() -> SourceSubject.readGlobal(http))
                     .thenCompose(global -> required(() -> due(names))
                             .thenCompose(due -> refreshAll(due, readLimit)
-                                    .thenCompose(done -> refreshInTurn(names, due)
-                                            .thenApply(
-                                                    turned -> content(global, Collections.frequency(done, false))))));
+                                    .thenCompose(done -> done.contains(false)
+                                            ? CompletableFuture.completedFuture(Collections.frequency(done, false))
+                                            : findUnlisted())
+                                    .thenCompose(unread ->
+                                            refreshInTurn(names, due).thenApply(turned -> content(global, unread)))));
+        }
+
+        /** Returns the number of subjects that remain unread. */
+        private CompletionStage<Integer> findUnlisted() {
+            inventory.expire(ids());
+            return probe();
+        }
+
+        private CompletionStage<Integer> probe() {
+            return attempt(() -> inventory.probe(http, ids(), this::isLate), readLimit, workers)
+                    .thenCompose(finished -> {
+                        List<String> unread = inventory.unreadSubjects();
+                        if (!finished.orElse(false) || unread.isEmpty()) {
+                            return CompletableFuture.completedFuture(finished.orElse(false) ? 0 : 1);
+                        }
+                        return readUnlisted(unread);
+                    });
+        }
+
+        /** Lists the subjects again, because one that is in the list now was only registered late, and is no sign of a cap. */
+        private CompletionStage<Integer> readUnlisted(List<String> names) {
+            return required(() -> inventory.subjects(http))
+                    .thenCompose(listed -> refreshAll(names, readLimit))
+                    .thenCompose(done -> done.contains(false)
+                            ? CompletableFuture.completedFuture(Collections.frequency(done, false))
+                            : probe());
         }
 
         /** Runs a step on a worker, and again after each rate limit. Empty if that would end later than {@code limit} after the read's start. */
@@ -233,17 +266,15 @@ final class SourceRegistry {
         }
 
         private Set<String> names() {
-            String path = "/subjects?deleted=true";
-            JsonArray listed = http.get(path, JsonArray.class)
-                    .orElseThrow(() -> http.failure(path, "It was not found. Check " + LinkSettingNames.REGISTRY_URL));
+            Set<String> listed = inventory
+                    .subjects(http)
+                    .orElseThrow(() -> http.failure(
+                            "/subjects?deleted=true", "It was not found. Check " + LinkSettingNames.REGISTRY_URL));
             if (listed.size() > RegistryLimits.ENTRIES) {
                 throw tooLarge();
             }
             Set<String> names = new TreeSet<>();
-            for (Object element : listed) {
-                if (!(element instanceof String name)) {
-                    throw http.failure(path, "The response is not a list of subjects");
-                }
+            for (String name : listed) {
                 try {
                     names.add(ExportJson.subject(name));
                 } catch (RegistryException e) {
@@ -301,8 +332,9 @@ final class SourceRegistry {
             Map<Integer, Export.Version> read = partial.computeIfAbsent(name, any -> new ConcurrentHashMap<>());
             SourceSubject before = subjects.get(name);
             Map<Integer, Export.Version> known = knownVersions(read, before, latest);
+            Set<Integer> unlisted = inventory.unlistedVersions(name);
             try {
-                subjects.put(name, SourceSubject.read(http, name, known, lists, version -> {
+                subjects.put(name, SourceSubject.read(http, name, known, unlisted, lists, version -> {
                     if (before == null
                             || before.versions().stream().noneMatch(old -> old.number() == version.number())) {
                         count(version);
@@ -313,6 +345,7 @@ final class SourceRegistry {
                     }
                 }));
                 partial.remove(name);
+                inventory.onRead(name);
                 return true;
             } catch (OutOfTimeException continuesInTheNextRead) {
                 return false;
@@ -337,8 +370,28 @@ final class SourceRegistry {
             List<SourceSubject> all = new ArrayList<>(new TreeMap<>(subjects).values());
             all.add(global);
             all.forEach(subject -> findings.addAll(subject.findings()));
-            return new Content(all, findings, unread, http.wasThrottledSince(startNanos));
+            // A version with a blocking finding is unread too, and that finding names the cause.
+            if (unread == 0 && findings.stream().noneMatch(LinkFinding::blocking)) {
+                inventory
+                        .incompleteness(ids())
+                        .ifPresent(reason -> findings.add(
+                                SourceSubject.finding(global.name(), reason).setBlocking(true)));
+            }
+            return new Content(all, findings, unread, http.wasThrottledSince(startNanos), inventory.lastUsedId());
         }
+    }
+
+    /** The id of each version that has been read. */
+    private Map<SourceApi.Version, Integer> ids() {
+        Map<SourceApi.Version, Integer> ids = new HashMap<>();
+        subjects.forEach((name, subject) ->
+                subject.versions().forEach(each -> ids.put(new SourceApi.Version(name, each.number()), each.id())));
+        return ids;
+    }
+
+    /** The list of subjects has a finding for each other name. */
+    private static boolean isImportable(String name) {
+        return RegistryLimits.isName(name) && !name.startsWith(":.");
     }
 
     /** The versions that need no request: those of an unfinished read, and those of the last complete one that still hold. */

@@ -50,6 +50,7 @@ record SourceSubject(String name, List<Export.Version> versions, Export.Config c
      * Reads a subject. Blocks.
      *
      * @param known the versions that need no request, by number
+     * @param unlisted the numbers of versions that the source's lists may lack
      * @param lists keeps the lists of versions, by path, for a repeat after a rate limit
      * @param admit is called for each other version, and throws to end the read
      */
@@ -57,6 +58,7 @@ record SourceSubject(String name, List<Export.Version> versions, Export.Config c
             RegistryHttp http,
             String name,
             Map<Integer, Export.Version> known,
+            Set<Integer> unlisted,
             Map<String, Set<Integer>> lists,
             Consumer<Export.Version> admit) {
         String encoded = URLEncoder.encode(name, StandardCharsets.UTF_8).replace("+", "%20");
@@ -65,6 +67,14 @@ record SourceSubject(String name, List<Export.Version> versions, Export.Config c
         Set<Integer> all = lists.computeIfAbsent(path + "?deleted=true", each -> numbers(http, each));
         Set<Integer> live = lists.computeIfAbsent(path, each -> numbers(http, each));
         all.addAll(live);
+        for (int number : unlisted) {
+            if (!all.contains(number)) {
+                if (http.get(path + "/" + number, JsonObject.class).isPresent()) {
+                    live.add(number);
+                }
+                all.add(number);
+            }
+        }
         List<Export.Version> versions = new ArrayList<>();
         List<LinkFinding> findings = new ArrayList<>();
         for (int number : all) {

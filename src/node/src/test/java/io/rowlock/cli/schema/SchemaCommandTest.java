@@ -26,6 +26,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @SafetyTier
@@ -243,6 +244,36 @@ class SchemaCommandTest extends OnOneNode {
                 .doesNotContain("s3cret");
         assertThat(fail(1, "schema list --registry-url " + registry.url().replace("/registry", "/")))
                 .contains("ends with /registry");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"PAGES", "IGNORES_OFFSET", "PAGES_WITHIN_THE_CAP"})
+    void importsWhatCappedListsLeaveOutAndReusesNoId(CappedRegistry.Behavior behavior) throws Exception {
+        try (CappedRegistry source = new CappedRegistry(behavior);
+                LocalRegistry target = new LocalRegistry()) {
+            assertThat(command()
+                            .run("schema import --yes", source.url(), "--registry-url", target.url())
+                            .err())
+                    .contains("without a subject are left out: 1");
+
+            Registry imported = new Registry(new Connection(Map.of(Connection.REGISTRY_URL, target.url()), Wait.TIMEOUT));
+            assertThat(imported.latestVersions("").stream().map(Registry.Version::subject))
+                    .containsExactlyElementsOf(source.subjects());
+            assertThat(imported.version("a", Registry.LATEST).number()).isEqualTo(CappedRegistry.VERSIONS_OF_A);
+            assertThat(imported.register("new", new SchemaSource(SchemaType.AVRO, ORDER, List.of()))
+                            .id())
+                    .isGreaterThan(CappedRegistry.WITHOUT_SUBJECT);
+        }
+    }
+
+    @Test
+    void importsNothingFromACappedListThatNothingCompletes() throws Exception {
+        try (CappedRegistry source = new CappedRegistry(CappedRegistry.Behavior.NAMES_NO_VERSIONS);
+                LocalRegistry target = new LocalRegistry()) {
+            assertThat(fail(1, "schema import --yes", source.url(), "--registry-url", target.url()))
+                    .contains("whose subjects cannot be read", "max-subjects", "Nothing was changed");
+            assertThat(run("schema list --registry-url", target.url())).isEmpty();
+        }
     }
 
     @Test

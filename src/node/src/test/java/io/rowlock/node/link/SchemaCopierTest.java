@@ -10,6 +10,7 @@ import io.rowlock.broker.cluster.link.LinkDefinition.Mode;
 import io.rowlock.broker.cluster.memory.InMemoryMetadataStore;
 import io.rowlock.broker.link.source.SourceCluster;
 import io.rowlock.broker.link.spi.MetadataCopier.Scope;
+import io.rowlock.cli.schema.CappedRegistry;
 import io.rowlock.ports.Clock;
 import io.rowlock.ports.SystemClock;
 import io.rowlock.ports.SystemRandom;
@@ -37,6 +38,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 @SafetyTier
 class SchemaCopierTest {
@@ -94,6 +97,39 @@ class SchemaCopierTest {
         assertSame(ALL, "/config/money");
     }
 
+    @ParameterizedTest
+    @EnumSource(names = {"PAGES", "IGNORES_OFFSET", "PAGES_WITHIN_THE_CAP"})
+    void importsWhatCappedListsLeaveOutAndFollowsIt(CappedRegistry.Behavior behavior) throws Exception {
+        try (CappedRegistry capped = new CappedRegistry(behavior)) {
+            settings.put(LinkSettingNames.REGISTRY_URL, capped.url());
+            awaitCopy();
+            assertThat(target.registry.image().subjects("")).containsExactlyElementsOf(capped.subjects());
+            assertThat(target.registry.image().liveVersions("a")).hasSize(CappedRegistry.VERSIONS_OF_A);
+            assertThat(target.registry.image().lastId()).isGreaterThanOrEqualTo(CappedRegistry.WITHOUT_SUBJECT);
+
+            capped.add("zz-later", CappedRegistry.WITHOUT_SUBJECT + 1);
+            awaitCopy();
+            assertThat(target.get("/subjects/zz-later/versions")).isEqualTo("200 [1]");
+        }
+    }
+
+    @Test
+    void aCappedListThatNothingCompletesImportsNothing() throws Exception {
+        try (CappedRegistry capped = new CappedRegistry(CappedRegistry.Behavior.NAMES_NO_VERSIONS)) {
+            settings.put(LinkSettingNames.REGISTRY_URL, capped.url());
+
+            Wait.await("the link has read the source")
+                    .untilAsserted(() ->
+                            assertThatThrownBy(this::copy).hasMessageContaining("whose subjects cannot be read"));
+            assertThat(target.get(ALL)).isEqualTo("200 []");
+        }
+    }
+
+    /** On a busy machine, one read may not suffice. */
+    private void awaitCopy() {
+        Wait.await("the link has read the source").ignoreExceptions().untilAsserted(this::copy);
+    }
+
     @Test
     void aFailoverSkipsTheIdsThatMayNotHaveArrived() {
         register("old", record("Old", "int"));
@@ -118,13 +154,15 @@ class SchemaCopierTest {
                 "the source is filled",
                 () -> !Wait.result(source.registry.write(image ->
                         ImportPlan.nextBatch(image, new Export(versions, Map.of()), source.registry.newDeadline()))));
-        copy();
+        awaitCopy();
         assertSame(ALL);
 
         RegistryImage before = target.registry.image();
         source.requests.clear();
         copy();
-        assertThat(source.requests).hasSize(4 + 3 * SourceRegistry.SUBJECTS_IN_TURN);
+        assertThat(source.requests)
+                .as("two pages of each list, the global config, the highest id and five more, and the subjects in turn")
+                .hasSize(4 + 1 + 6 + 3 * SourceRegistry.SUBJECTS_IN_TURN);
         assertThat(target.registry.image()).isSameAs(before);
 
         register("s99", record("R99", "long"));
@@ -142,13 +180,15 @@ class SchemaCopierTest {
     void aRateLimitDelaysTheImportAndRepeatsNoFinishedRequest() {
         IntStream.range(0, 30).forEach(id -> register("s" + id, record("R" + id, "int")));
         AtomicInteger requests = new AtomicInteger();
-        source.throttles = () -> requests.getAndIncrement() % 50 == 0;
+        source.requests.clear();
+        source.throttles = () -> requests.getAndIncrement() % 50 == 0 && requests.get() < 150;
 
         copy();
 
-        assertThat(requests)
-                .as("four for each subject, two others, and three rejected ones")
-                .hasValue(4 * 30 + 2 + 3);
+        assertThat(source.requests)
+                .filteredOn(path -> !path.startsWith("/schemas/ids/"))
+                .as("four for each subject, three others, and three rejected ones")
+                .hasSize(4 * 30 + 3 + 3);
         source.throttles = () -> false;
         assertSame(ALL);
     }

@@ -8,14 +8,19 @@ import io.rowlock.cli.terminal.Row;
 import io.rowlock.schema.InvalidSchemaException;
 import io.rowlock.schema.ParsedSchema;
 import io.rowlock.schema.Schemas;
+import io.rowlock.schema.source.SourceApi;
+import io.rowlock.schema.source.SourceInventory;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonString;
 import jakarta.json.JsonValue;
 import java.net.URLEncoder;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -52,17 +57,39 @@ public final class Registry {
 
     /** Returns the latest version of each subject that has the prefix, and that the user may read. */
     public List<Version> latestVersions(String prefix) {
-        List<Version> all = new ArrayList<>();
-        List<Version> page;
+        // A registry may shorten a page, or ignore the parameters. The list therefore ends at a page without news.
+        Map<String, Version> all = new LinkedHashMap<>();
+        int before;
         do {
-            page = call(
+            before = all.size();
+            List<Version> page = call(
                     "/schemas?latestOnly=true&subjectPrefix=" + encoded(prefix) + "&limit=" + PAGE_SUBJECTS + "&offset="
-                            + all.size(),
+                            + before,
                     null,
                     json -> json.asJsonArray().getValuesAs(Version::read),
                     "list the schemas");
-            all.addAll(page);
-        } while (page.size() == PAGE_SUBJECTS);
+            page.forEach(version -> all.put(version.subject(), version));
+        } while (all.size() > before);
+        return List.copyOf(all.values());
+    }
+
+    /** Returns the latest version of every readable subject. If the list ends at a round number, the ids show what it lacks. */
+    public List<Version> allLatestVersions() {
+        List<Version> all = new ArrayList<>(latestVersions(""));
+        if (all.isEmpty() || all.size() % PAGE_SUBJECTS != 0) {
+            return all;
+        }
+        Map<SourceApi.Version, Integer> ids = new HashMap<>();
+        all.forEach(each -> ids.put(new SourceApi.Version(each.subject(), each.number()), each.id()));
+        ImportSource source = new ImportSource(http, true);
+        SourceInventory inventory = new SourceInventory(SchemaImport::isImportable);
+        Set<String> others = new TreeSet<>(inventory.subjects(source).orElse(Set.of()));
+        inventory.probe(source, ids, () -> false);
+        others.addAll(inventory.unreadSubjects());
+        all.forEach(each -> others.remove(each.subject()));
+        for (String subject : others) {
+            source.read(path(subject) + "/versions/" + LATEST, Version::read).ifPresent(all::add);
+        }
         return all;
     }
 

@@ -36,6 +36,7 @@ final class RegistryHttp {
     private final @Nullable SSLSocketFactory tls;
     private final Duration timeout;
     private boolean hasResponded;
+    private boolean isRegistry;
     private Duration pause = RETRY_PAUSE;
 
     RegistryHttp(Connection connection) {
@@ -98,7 +99,9 @@ final class RegistryHttp {
         try (JsonReader parser =
                 json.createReader(new StringReader(response.body().toString()))) {
             if (status == HttpURLConnection.HTTP_OK) {
-                return reader.apply(parser.readValue());
+                T result = reader.apply(parser.readValue());
+                isRegistry = true;
+                return result;
             }
             JsonObject error = parser.readObject();
             throw new RegistryException(status, error.getInt("error_code"), error.getString("message"));
@@ -109,6 +112,10 @@ final class RegistryHttp {
                         status,
                         "The registry responded with status " + status + ", and takes no request for "
                                 + pause.toSeconds() + " s. Raise --timeout.");
+            }
+            if (isRegistry && status == HttpURLConnection.HTTP_NOT_FOUND && path.startsWith("/schemas/ids/")) {
+                // A registry that lacks a route may respond with the error page of its web server.
+                throw new RegistryException(status, status, "The registry has no resource " + path + ".");
             }
             throw new CommandException(
                     status >= 500 ? Reason.UNAVAILABLE : Reason.FAILED,

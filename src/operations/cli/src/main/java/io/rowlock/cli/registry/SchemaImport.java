@@ -3,18 +3,20 @@ package io.rowlock.cli.registry;
 import io.rowlock.admin.CommandException;
 import io.rowlock.cli.session.Connection;
 import io.rowlock.cli.terminal.Row;
+import io.rowlock.schema.source.SourceApi;
+import io.rowlock.schema.source.SourceInventory;
 import jakarta.json.JsonNumber;
 import jakarta.json.JsonObject;
-import jakarta.json.JsonString;
 import jakarta.json.JsonValue;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -36,34 +38,36 @@ public final class SchemaImport {
         }
     }
 
-    private final RegistryHttp source;
+    private final ImportSource source;
     private final RegistryHttp target;
     private final Consumer<String> notes;
     private final List<Version> versions = new ArrayList<>();
     private final Map<String, String> configs = new TreeMap<>();
+    private final Map<SourceApi.Version, Integer> ids = new HashMap<>();
+    private final SourceInventory inventory = new SourceInventory(SchemaImport::isImportable);
     private long characters;
 
     /** @param notes receives the progress, and what is left out */
     public SchemaImport(Connection source, Connection target, Consumer<String> notes) {
-        this.source = Connection.checked(() -> new RegistryHttp(source, "SOURCE_URL", "--source-config"));
+        this.source = new ImportSource(
+                Connection.checked(() -> new RegistryHttp(source, "SOURCE_URL", "--source-config")), false);
         this.target = Connection.checked(() -> new RegistryHttp(target));
         this.notes = notes;
     }
 
     /** Reads both registries, and returns the counts of the import. Fails if they conflict. Changes nothing. */
     public Row plan() {
-        List<String> subjects = read(
-                        "/subjects?deleted=true", json -> json.asJsonArray().getValuesAs(JsonString::getString))
-                .orElseThrow(() -> CommandException.failed("SOURCE_URL has no list of subjects. Check its path."));
+        List<String> subjects = List.copyOf(listSubjects());
         for (int i = 0; i < subjects.size(); i++) {
             String subject = subjects.get(i);
-            if (subject.startsWith(":.")) {
-                notes.accept("The subject " + subject + " is left out, because contexts are not supported.");
-            } else {
+            if (isImportable(subject)) {
                 readSubject(subject);
+            } else {
+                notes.accept("The subject " + subject + " is left out, because contexts are not supported.");
             }
             noteProgress("Read", i + 1, subjects.size(), "subjects");
         }
+        readUnlisted();
         readConfig(GLOBAL);
         // Referenced schemas have lower ids.
         versions.sort(Comparator.comparingInt(Version::id).thenComparingInt(Version::number));
@@ -77,16 +81,54 @@ public final class SchemaImport {
                 .with("configs", configs.size());
     }
 
+    static boolean isImportable(String subject) {
+        return !subject.startsWith(":.");
+    }
+
+    private Set<String> listSubjects() {
+        return inventory
+                .subjects(source)
+                .orElseThrow(() -> CommandException.failed("SOURCE_URL has no list of subjects. Check its path."));
+    }
+
+    private void readUnlisted() {
+        inventory.probe(source, ids, () -> false);
+        while (!inventory.unreadSubjects().isEmpty()) {
+            inventory.unreadSubjects().forEach(this::readSubject);
+            // A subject that is in the list now was only registered late, and is no sign of a cap.
+            listSubjects();
+            inventory.probe(source, ids, () -> false);
+        }
+        inventory.incompleteness(ids).ifPresent(reason -> {
+            throw CommandException.failed(reason + " Nothing was changed.");
+        });
+        List<Integer> withoutSubject = inventory.unreadIds(ids);
+        if (!withoutSubject.isEmpty()) {
+            notes.accept("Schemas without a subject are left out: " + withoutSubject.size() + ", starting with the id "
+                    + withoutSubject.get(0) + ". No new schema gets their ids.");
+        }
+    }
+
+    /** Reads the versions that have not been read yet. */
     private void readSubject(String subject) {
         String path = Registry.path(subject) + "/versions";
         Function<JsonValue, List<Integer>> numbers = json -> json.asJsonArray().getValuesAs(JsonNumber::intValueExact);
-        List<Integer> all = read(path + "?deleted=true", numbers).orElse(List.of());
-        Set<Integer> live = Set.copyOf(read(path, numbers).orElse(List.of()));
+        Set<Integer> listed =
+                new HashSet<>(source.read(path + "?deleted=true", numbers).orElse(List.of()));
+        Set<Integer> live = Set.copyOf(source.read(path, numbers).orElse(List.of()));
+        listed.addAll(live);
+        Set<Integer> all = new TreeSet<>(listed);
+        all.addAll(inventory.unlistedVersions(subject));
+        all.removeIf(number -> ids.containsKey(new SourceApi.Version(subject, number)));
         for (int number : all) {
-            read(path + "/" + number + "?deleted=true", JsonValue::asJsonObject)
-                    .ifPresent(json -> add(subject, number, live.contains(number), json));
+            boolean isLive = listed.contains(number)
+                    ? live.contains(number)
+                    : source.read(path + "/" + number, JsonValue::asJsonObject).isPresent();
+            source.read(path + "/" + number + "?deleted=true", JsonValue::asJsonObject)
+                    .ifPresent(json -> add(subject, number, isLive, json));
         }
         readConfig(subject);
+        inventory.onRead(subject);
     }
 
     private void add(String subject, int number, boolean live, JsonObject json) {
@@ -109,6 +151,7 @@ public final class SchemaImport {
                     + " characters. Permanently delete unused subjects there. Nothing was changed.");
         }
         versions.add(version);
+        ids.put(new SourceApi.Version(subject, number), version.id());
     }
 
     private static boolean isSet(@Nullable JsonValue value) {
@@ -121,7 +164,7 @@ public final class SchemaImport {
     }
 
     private void readConfig(String subject) {
-        read(configPath(subject), JsonValue::asJsonObject).ifPresent(json -> {
+        source.read(configPath(subject), JsonValue::asJsonObject).ifPresent(json -> {
             Row body = new Row();
             json.forEach((field, value) -> {
                 if (field.equals("compatibilityLevel") || field.equals("normalize")) {
@@ -189,6 +232,10 @@ public final class SchemaImport {
     public void apply() {
         send("PUT", "/mode?force=true", "{\"mode\":\"IMPORT\"}", "set the mode IMPORT");
         try {
+            int lastId = inventory.lastUsedId();
+            if (lastId > 0 && !ids.containsValue(lastId)) {
+                send("PUT", "/schemas/max-id", "{\"maxId\":" + lastId + "}", "skip the source's ids up to " + lastId);
+            }
             for (int i = 0; i < versions.size(); i++) {
                 Version version = versions.get(i);
                 send(
@@ -226,22 +273,6 @@ public final class SchemaImport {
     private void noteProgress(String verb, int done, int total, String nouns) {
         if (done % NOTE_EVERY == 0) {
             notes.accept(verb + " " + done + " of " + total + " " + nouns + ".");
-        }
-    }
-
-    /** Empty if the source has no such resource. */
-    private <T> Optional<T> read(String path, Function<JsonValue, T> reader) {
-        try {
-            return Optional.of(source.send(path, null, reader));
-        } catch (RegistryException e) {
-            if (e.isNotFound()) {
-                return Optional.empty();
-            }
-            throw new CommandException(
-                    CommandException.Reason.FAILED,
-                    "Cannot read " + path + " in the source: " + e.getMessage()
-                            + " A login belongs in --source-config.",
-                    e);
         }
     }
 

@@ -1,11 +1,18 @@
 package io.rowlock.registry.rest;
 
 import io.rowlock.registry.SchemaRegistry;
+import io.rowlock.registry.rules.Decision;
+import io.rowlock.registry.rules.RegistryAccess.Right;
+import io.rowlock.registry.rules.RegistryError;
+import io.rowlock.registry.rules.SkippedIds;
+import io.rowlock.registry.store.Mode;
 import io.rowlock.registry.store.RegistryImage;
+import io.rowlock.registry.store.SettingsEntry;
 import io.rowlock.registry.store.VersionEntry;
 import io.rowlock.schema.SchemaType;
 import io.vertx.core.json.JsonObject;
 import java.util.Arrays;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -16,6 +23,7 @@ record SchemaRoutes(SchemaRegistry registry, SchemaJson json) {
 
     void addTo(Routes routes) {
         addGuids(routes);
+        routes.add("PUT", "/schemas/max-id", call -> registry.write(image -> skipIds(call, image)));
         routes.add("GET", "/schemas", call -> registry.read(image -> list(call, image)));
         routes.add(
                 "GET",
@@ -41,6 +49,17 @@ record SchemaRoutes(SchemaRegistry registry, SchemaJson json) {
                 "GET",
                 "/schemas/ids/:id/versions",
                 call -> registry.read(image -> call.page(uses(call, image).map(SchemaJson::name))));
+    }
+
+    private static Decision<JsonObject> skipIds(Call call, RegistryImage image) {
+        Body body = call.body(Right.ADMINISTER, SettingsEntry.GLOBAL);
+        body.allowOnly(Set.of("maxId"));
+        int id = body.get("maxId", Integer.class, "an id")
+                .orElseThrow(() -> RegistryError.BAD_REQUEST.exception("Set the field 'maxId'."));
+        if (image.settings(SettingsEntry.GLOBAL).mode() != Mode.IMPORT) {
+            throw RegistryError.OPERATION_NOT_PERMITTED.exception("Only an import skips ids. Set the mode IMPORT.");
+        }
+        return SkippedIds.upTo(image, id).map(last -> new JsonObject().put("maxId", last));
     }
 
     private void addGuids(Routes routes) {

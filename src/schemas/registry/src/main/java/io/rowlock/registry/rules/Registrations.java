@@ -167,7 +167,7 @@ public final class Registrations {
         Normalization kept = normalization == Normalization.NONE ? normalization : Normalization.BY_REGISTRY;
         Candidate candidate = new Candidate(queries, parser, deadline, submitted, kept, Filter.WITH_DELETED);
         SchemaEntry holder = image.schema(id);
-        if (holder != null && !candidate.isSameAs(holder)) {
+        if (holder != null && !holder.isSkipped() && !candidate.isSameAs(holder)) {
             throw RegistryError.OPERATION_NOT_PERMITTED.exception(
                     "The id " + id + " was given to another schema, and ids are never reused.");
         }

@@ -29,7 +29,11 @@ record LostEntries(List<RegistryEntry> entries, Set<Integer> reassignedIds, List
             if (entry instanceof SchemaEntry mine
                     && other instanceof SchemaEntry theirs
                     && !mine.fingerprint().equals(theirs.fingerprint())) {
-                reassigned.add(mine.id());
+                if (theirs.isSkipped()) {
+                    lost.add(mine.stamped(Math.max(mine.stamp(), theirs.stamp() + 1)));
+                } else if (!mine.isSkipped()) {
+                    reassigned.add(mine.id());
+                }
             } else if (other == null || other.stamp() < entry.stamp()) {
                 lost.add(entry);
             } else if (entry instanceof SchemaEntry mine

@@ -17,8 +17,19 @@ public record SchemaEntry(
         @Nullable UUID importedGuid,
         long stamp) implements RegistryEntry {
 
+    private static final String SKIPPED = "skipped";
+
+    /** An entry that keeps new schemas from getting this id or a lower one. An import may still use them. */
+    public static SchemaEntry skipped(int id) {
+        return new SchemaEntry(id, SKIPPED, null, null, 0);
+    }
+
     public static SchemaEntry of(int id, SchemaDefinition definition) {
         return new SchemaEntry(id, definition.fingerprint(), definition, null, 0);
+    }
+
+    public boolean isSkipped() {
+        return fingerprint.equals(SKIPPED);
     }
 
     public SchemaEntry purged() {
