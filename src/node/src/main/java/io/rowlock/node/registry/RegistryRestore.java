@@ -8,6 +8,7 @@ import io.rowlock.registry.store.SchemaReference;
 import io.rowlock.registry.store.SettingsEntry;
 import io.rowlock.registry.store.VersionEntry;
 import io.rowlock.store.jdbc.Sql;
+import io.rowlock.store.metadata.SchemaIdGap;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
@@ -35,6 +36,8 @@ public final class RegistryRestore {
     private RegistryRestore() {}
 
     public static void write(Sql sql, RegistryImage image) {
+        // Restoring the metadata may have skipped ids in the empty table.
+        sql.update("DELETE FROM rowlock.registry_schema");
         List<SchemaEntry> schemas = only(SchemaEntry.class, image);
         sql.update(
                 INSERT_SCHEMAS,
@@ -66,6 +69,7 @@ public final class RegistryRestore {
         sql.update(
                 "UPDATE rowlock.registry_head SET revision = 1, checksum = ?",
                 image.entries().mapToLong(RegistryEntry::stamp).sum());
+        SchemaIdGap.add(sql);
     }
 
     private static <T> List<T> only(Class<T> type, RegistryImage image) {

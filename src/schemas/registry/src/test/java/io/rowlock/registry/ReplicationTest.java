@@ -203,6 +203,19 @@ class ReplicationTest {
     }
 
     @Test
+    void aSchemaReplacesAnIdThatWasSkippedAfterARestore() {
+        List<FaultyStore.Commit> empty = store.backUp();
+        first.register("s", avro("Lost"));
+        store.restore(empty);
+        second.ok("PUT /mode", "{'mode':'IMPORT'}");
+        assertThat(second.ok("PUT /schemas/max-id", "{'maxId':1}")).isEqualTo("{'maxId':1}");
+        second.ok("PUT /mode", "{'mode':'READWRITE'}");
+
+        assertThat(first.register("t", avro("New"))).isEqualTo(2);
+        assertThat(second.ok("GET /schemas/ids/1")).contains("Lost");
+    }
+
+    @Test
     void anOrdinaryReuseOfANumberRetainsNothing() {
         first.register("s", avro("Old"));
         first.register("shared", avro("Shared"));

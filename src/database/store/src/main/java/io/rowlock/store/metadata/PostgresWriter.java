@@ -258,6 +258,7 @@ record PostgresWriter(Sql sql, MetadataTransaction tx, NodeTable nodeTable) impl
                 change.assignmentsKnownUntil());
         sql.update(FREE_SLOTS, RollbackCheck.MARGIN, RollbackCheck.MARGIN);
         sql.update(RETIRE_PRODUCERS);
+        SchemaIdGap.add(sql);
         sql.update("DELETE FROM rowlock.pending_offset");
         sql.update("DELETE FROM rowlock.transaction_writer");
         sql.update("DELETE FROM rowlock.replica_report WHERE NOT given_up");

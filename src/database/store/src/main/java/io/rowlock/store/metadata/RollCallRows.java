@@ -37,6 +37,9 @@ final class RollCallRows {
                 waits_for = ?, waits_until = nullif(?, '')::timestamptz, given_up = ?, finding = ?
             """;
 
+    private static final String IS_WAITING_FOR_ALL =
+            "SELECT 1 FROM rowlock.roll_call WHERE waits_for <> '{}' AND waits_until IS NULL";
+
     private RollCallRows() {}
 
     static RollCallCheck check(ResultSet row) throws SQLException {
@@ -77,6 +80,10 @@ final class RollCallRows {
     static void write(Sql sql, RollCall call) {
         Incarnation server = call.incarnation();
         RollCall stored = call;
+        // The registry takes changes while a full roll call waits for a node, which may be the only one that knows an id.
+        if (call.isOpenAndFull() && !call.waitsFor().isEmpty() && !sql.exists(IS_WAITING_FOR_ALL)) {
+            SchemaIdGap.add(sql);
+        }
         if (call.waitsFor().isEmpty()) {
             call.givenUp().forEach(node -> sql.update("SELECT rowlock.recover_without(?)", node));
             stored = RollCall.ended(server);

@@ -271,7 +271,9 @@ class BucketRestoreTest {
         assertThat(registry.get("/subjects/profiles-value/versions/1"))
                 .startsWith("200")
                 .contains("'id':1", "string");
-        assertThat(registry.register("other-value", "long")).startsWith("200 {'id':2,");
+        assertThat(registry.register("other-value", "long"))
+                .as("the original may have given out further ids after the backup")
+                .matches("200 \\{'id':\\d{5},.*");
     }
 
     /** The producer has the transactional id of the original's, and the new cluster continues the backup. */

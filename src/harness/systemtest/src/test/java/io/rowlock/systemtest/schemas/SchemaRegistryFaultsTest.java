@@ -36,7 +36,7 @@ class SchemaRegistryFaultsTest {
     @Test
     void schemasAndIdsSurvive() {
         cluster.start();
-        awaitRegistration(first, "int", 1);
+        assertThat(awaitRegistration(first, "int")).isEqualTo(1);
         Path backup = TestServers.freshHome("registry-faults-backup");
 
         // The second node has received no request, so only a notification can have told it.
@@ -45,35 +45,38 @@ class SchemaRegistryFaultsTest {
         postgres.copyTo(backup);
         assertOnlyReadsWork(second);
         postgres.startAgain();
-        awaitRegistration(second, "long", 2);
+        assertThat(awaitRegistration(second, "long")).isEqualTo(2);
 
         postgres.pause();
         assertOnlyReadsWork(second);
         postgres.resume();
 
-        awaitRegistration(first, "float", 3);
+        assertThat(awaitRegistration(first, "float")).isEqualTo(3);
         first.node().kill();
         Wait.until(
                 "the other node serves the schema",
                 () -> second.get("/schemas/ids/3").contains("float"));
 
         restore(backup);
-        Wait.until("the running node has written the ids back", () -> highestStoredId() == 3);
-        awaitRegistration(second, "double", 4);
+        Wait.until("the running node has written the ids back", () -> storedSchemas() == 3);
+        int fourth = awaitRegistration(second, "double");
+        assertThat(fourth).isGreaterThan(3);
 
         second.node().stop();
         restore(backup);
         second.node().start();
-        awaitRegistration(second, "string", 5);
+        assertThat(awaitRegistration(second, "string")).isGreaterThan(fourth);
         first.node().start();
         first.awaitServing();
         assertThat(first.get("/subjects")).isEqualTo("200 ['double','float','int','long','string']");
     }
 
-    private static void awaitRegistration(RegistryHttp registry, String type, int id) {
+    /** Returns the schema's id. */
+    private static int awaitRegistration(RegistryHttp registry, String type) {
         String response = Wait.await("the registry accepts writes")
                 .until(() -> registry.register(type, type), received -> !received.startsWith("5"));
-        assertThat(response).startsWith("200 {'id':" + id + ",");
+        assertThat(response).startsWith("200 {'id':");
+        return Integer.parseInt(response.substring("200 {'id':".length(), response.indexOf(',')));
     }
 
     private static void awaitFile(RowlockProcess node, String content) {
@@ -99,10 +102,10 @@ class SchemaRegistryFaultsTest {
         postgres.startAgain();
     }
 
-    private int highestStoredId() throws SQLException {
+    private int storedSchemas() throws SQLException {
         try (Connection connection = postgres.access().connect();
                 Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery("SELECT max(id) FROM rowlock.registry_schema")) {
+                ResultSet row = statement.executeQuery("SELECT count(schema_text) FROM rowlock.registry_schema")) {
             return row.next() ? row.getInt(1) : 0;
         }
     }
