@@ -89,9 +89,24 @@ class ApplyRightsTest extends OnAFreshNode {
     }
 
     @Test
+    void filesWithoutAnOwnerDeleteNothingOfEachOther() throws IOException {
+        apply(ALICE, secrets("alice/password", "secret"));
+        String other = user("carol", allowing("carols", "Read"));
+
+        assertThat(apply(other).err()).contains("stay in effect", "--owner default");
+
+        assertThat(run("user list")).contains("alice");
+        assertThat(run("acl list")).contains("orders", "carols");
+        assertThat(run("quota list")).contains("producer_byte_rate");
+        unchangedBy(0, other, "--check");
+        apply(other, "--owner=default");
+        assertThat(run("acl list")).contains("carols").doesNotContain("orders");
+    }
+
+    @Test
     void theCallerDoesNotDeleteItsOwnUser() {
         apply(run("export --only rights"));
-        assertThat(apply(NOTHING).out()).containsPattern("release +user +admin").containsPattern("delete +user +bob");
+        assertThat(apply(NOTHING, "--owner=default").out()).containsPattern("release +user +admin").containsPattern("delete +user +bob");
         assertThat(run("user list")).contains("admin").doesNotContain("bob");
     }
 
@@ -166,7 +181,7 @@ class ApplyRightsTest extends OnAFreshNode {
 
         run("acl create --principal bob --operation alter,alter-configs --cluster");
         unchangedBy(as("bob"), 4, topic("new", ""));
-        as("bob").input(NOTHING).run("apply --yes -f -");
+        as("bob").input(NOTHING).run("apply --yes -f - --owner=default");
         assertThat(run("user list")).doesNotContain("alice");
     }
 }

@@ -56,8 +56,12 @@ public final class ApplyCommand extends ClientCommand implements Callable<Intege
             description = "Only print the plan. Exits with 5 if the cluster differs.")
     boolean onlyChecks;
 
-    @Option(names = "--owner", paramLabel = "NAME", description = "Who declares these objects. Default: default.")
-    String owner = "default";
+    @Option(
+            names = "--owner",
+            paramLabel = "NAME",
+            description = "Who declares these objects. Without it, the owner is default, and no user, ACL or quota is deleted.")
+    @Nullable
+    String givenOwner;
 
     @Option(names = "--revision", paramLabel = "NUMBER", description = "Fail if the owner has applied a higher one.")
     @Nullable
@@ -115,15 +119,20 @@ public final class ApplyCommand extends ClientCommand implements Callable<Intege
         }
     }
 
+    private String owner() {
+        return givenOwner == null ? "default" : givenOwner;
+    }
+
     private ApplyDeclarationsRequest request() {
         if (revision != null && revision < 0) {
             throw CommandException.usage("--revision is " + revision + ": write a number from 0.");
         }
-        if (owner.length() > Field.TEXT_CHARS_MAX) {
+        if (owner().length() > Field.TEXT_CHARS_MAX) {
             throw CommandException.usage("--owner is too long: write up to 253 characters.");
         }
         return new ApplyDeclarationsRequest()
-                .setOwner(owner)
+                .setOwner(owner())
+                .setKeepOmitted(givenOwner == null)
                 .setRevision(revision == null ? -1 : revision)
                 .setResetRevision(resetsRevision)
                 .setTakeOver(takesOver);
@@ -143,6 +152,9 @@ public final class ApplyCommand extends ClientCommand implements Callable<Intege
 
         List<String> obstacles = new ArrayList<>(topics.obstacles());
         obstacles.addAll(schemas.obstacles());
+        if (givenOwner == null) {
+            noteOmitted(rights, obstacles);
+        }
         if (!onlyChecks) {
             obstacles.addAll(Passwords.missingFor(rights.createdUsers(), declared.users(), passwords.keySet()));
         }
@@ -159,11 +171,25 @@ public final class ApplyCommand extends ClientCommand implements Callable<Intege
         }
         if (!steps.isEmpty()) {
             confirmation.require(
-                    terminal, "Make " + Output.count(steps.size(), "change") + " as the owner " + owner + "?");
+                    terminal, "Make " + Output.count(steps.size(), "change") + " as the owner " + owner() + "?");
             execute(rights, topics, schemas);
             terminal.note("Made " + Output.count(steps.size(), "change") + ".");
         } else if (rights.changesRevision()) {
             rights.execute();
+        }
+    }
+
+    /** Without an owner, the objects that the files omit may be those of another repository. */
+    private void noteOmitted(RightsPlan rights, List<String> obstacles) {
+        String advice = " To delete them, pass --owner default. If other files declare them, give each set its own --owner.";
+        if (!RightsPlan.deletions(rights.steps()).isEmpty()) {
+            obstacles.add("The node's release would delete the users, ACLs and quotas that the files omit." + advice);
+            return;
+        }
+        List<Step> kept = rights.omitted();
+        if (!kept.isEmpty()) {
+            terminal.note("Users, ACLs and quotas that the files omit stay in effect: " + kept.size() + ", such as "
+                    + kept.get(0).kind().label() + " " + kept.get(0).name() + "." + advice);
         }
     }
 

@@ -72,7 +72,24 @@ final class RightsPlan {
     }
 
     List<Step> steps() {
-        return planned.changes().stream()
+        return steps(planned);
+    }
+
+    /** For a request that keeps omitted objects, the deletions that it would otherwise make. */
+    List<Step> omitted() {
+        ApplyDeclarationsResponse pruning = send(request.setKeepOmitted(false));
+        request.setKeepOmitted(true);
+        return deletions(steps(pruning));
+    }
+
+    static List<Step> deletions(List<Step> steps) {
+        return steps.stream()
+                .filter(step -> step.action() == ChangeAction.DELETE)
+                .toList();
+    }
+
+    private static List<Step> steps(ApplyDeclarationsResponse plan) {
+        return plan.changes().stream()
                 .map(change -> new Step(
                         ChangeAction.valueOf(change.action().toUpperCase(Locale.ROOT)),
                         ObjectKind.valueOf(change.kind().toUpperCase(Locale.ROOT)),

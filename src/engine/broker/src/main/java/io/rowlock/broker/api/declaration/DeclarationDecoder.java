@@ -81,6 +81,7 @@ final class DeclarationDecoder {
                 request.revision(),
                 request.resetRevision(),
                 request.takeOver(),
+                request.keepOmitted(),
                 names("topic", request.topics(), TopicNames::problem),
                 names("topic", request.deletedTopics(), TopicNames::problem),
                 names("subject", request.subjects(), DeclarationDecoder::keyProblem),

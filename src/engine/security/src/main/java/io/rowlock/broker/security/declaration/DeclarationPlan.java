@@ -253,6 +253,9 @@ public final class DeclarationPlan {
     private <T> OwnershipChange claim(ObjectKind kind, Set<T> objects, Function<T, List<String>> key) {
         OwnershipChange ownership = new OwnershipChange(
                 stored, kind, declared.owner(), objects.stream().map(key).collect(Collectors.toSet()));
+        if (declared.keepsOmitted() && kind != ObjectKind.TOPIC && kind != ObjectKind.SUBJECT) {
+            ownership.keepLost();
+        }
         if (!ownership.fits()) {
             rejectAsTooMany(Owners.MAX_OBJECTS, "owned objects of the kind " + kind.label());
         }

@@ -16,6 +16,7 @@ import java.util.Set;
  * @param revision or {@link Owners#NO_REVISION}
  * @param resetsRevision whether the revision may be lower than the stored one
  * @param takesOver whether objects may be taken from other owners
+ * @param keepsOmitted whether the owner keeps its users, ACLs and quotas that are not declared here
  * @param passwords the credentials of some of the users; the others keep theirs
  */
 public record Declared(
@@ -24,6 +25,7 @@ public record Declared(
         long revision,
         boolean resetsRevision,
         boolean takesOver,
+        boolean keepsOmitted,
         Set<String> topics,
         Set<String> deletedTopics,
         Set<String> subjects,

@@ -49,6 +49,11 @@ final class OwnershipChange {
         return lost;
     }
 
+    /** Makes the owner keep the objects that it no longer declares. */
+    void keepLost() {
+        lost.clear();
+    }
+
     boolean fits() {
         long added = gained.stream().filter(key -> !stored.containsKey(key)).count();
         return stored.size() + added - lost.size() <= Owners.MAX_OBJECTS;
