@@ -91,6 +91,7 @@ final class ProduceRoutes {
 
     private final RecordDecoder decoder;
     private final ProducerPool producers;
+    private final RecentWrites recent = new RecentWrites();
 
     ProduceRoutes(RecordDecoder decoder, ProducerPool producers) {
         this.decoder = decoder;
@@ -145,8 +146,7 @@ final class ProduceRoutes {
         RecordWriter writer = new RecordWriter(call, records);
         List<PartitionWrite.Result> results = token == null
                 ? writer.write(producers, PartitionWrite.Rejection.SKIP)
-                : new RepeatCheck(call, body.keySubject() == null, body.valueSubject() == null)
-                        .apply(records, writer.write(token, Objects.requireNonNull(body.sequence())));
+                : writeOnce(call, body, token, writer, records);
         List<CommandException> failures = results.stream()
                 .map(PartitionWrite.Result::failure)
                 .filter(Objects::nonNull)
@@ -155,6 +155,16 @@ final class ProduceRoutes {
             throw failures.get(0);
         }
         return new ProduceResults(results.stream().map(ProduceRoutes::result).toList());
+    }
+
+    private List<PartitionWrite.Result> writeOnce(
+            Call call, NewRecords body, ProducerToken token, RecordWriter writer, List<OutgoingRecord> records) {
+        int sequence = Objects.requireNonNull(body.sequence());
+        RepeatCheck stored = new RepeatCheck(call, body.keySubject() != null, body.valueSubject() != null);
+        List<PartitionWrite.Result> results = stored.apply(records, writer.write(token, sequence));
+        return stored.isPartial(call.name("topic"))
+                ? recent.check(call, token, sequence, body.records(), results)
+                : results;
     }
 
     private static @Nullable ProducerToken token(NewRecords body) {

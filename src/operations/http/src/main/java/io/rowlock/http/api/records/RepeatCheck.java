@@ -16,15 +16,24 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds records that a client has sent under a used sequence. The leader compares only the number of records, and would
  * acknowledge others as duplicates. So the check reads the acknowledged offsets, and compares what it finds there.
  *
- * @param keys whether to compare the keys. Those that the node has encoded differ if their subject has a new schema.
- * @param values whether to compare the values
+ * @param encodesKeys whether the node has encoded the keys with a schema
+ * @param encodesValues likewise for the values
  */
-record RepeatCheck(Call call, boolean keys, boolean values) {
+record RepeatCheck(Call call, boolean encodesKeys, boolean encodesValues) {
+
+    /** The magic byte and the schema's id. */
+    private static final int SCHEMA_ID_BYTES = 5;
+
+    /** Whether {@link #apply} may be unable to compare a record of this topic. */
+    boolean isPartial(String topic) {
+        return encodesKeys || encodesValues || !call.may(AclOperation.READ, topic);
+    }
 
     /** Returns the results, with a failure for each record whose offset holds another. It needs Read, or it would reveal records. */
     List<Result> apply(List<OutgoingRecord> records, List<Result> results) {
@@ -48,7 +57,7 @@ record RepeatCheck(Call call, boolean keys, boolean values) {
                 Map<Long, Integer> byOffset = indexes.get(stored.partition());
                 Integer index = byOffset == null ? null : byOffset.get(stored.offset());
                 if (index != null && !isSame(records.get(index), stored)) {
-                    checked.set(index, conflict(topic, stored));
+                    checked.set(index, conflict(topic, stored.partition(), stored.offset()));
                 }
                 return true;
             });
@@ -58,24 +67,34 @@ record RepeatCheck(Call call, boolean keys, boolean values) {
 
     private boolean isSame(OutgoingRecord sent, IncomingRecord stored) {
         List<RecordHeader> headers = sent.headers();
-        return (!keys || Arrays.equals(sent.key(), stored.key()))
-                && (!values || Arrays.equals(sent.value(), stored.value()))
+        return mayBeSame(sent.key(), stored.key(), encodesKeys)
+                && mayBeSame(sent.value(), stored.value(), encodesValues)
                 && headers.size() == stored.headers().size()
                 && IntStream.range(0, headers.size())
                         .allMatch(i -> isSame(headers.get(i), stored.headers().get(i)));
+    }
+
+    /** A true repeat has other bytes if its subject has a new schema. */
+    private static boolean mayBeSame(byte @Nullable [] sent, byte @Nullable [] stored, boolean isEncoded) {
+        return Arrays.equals(sent, stored)
+                || (isEncoded
+                        && sent != null
+                        && stored != null
+                        && Math.min(sent.length, stored.length) >= SCHEMA_ID_BYTES
+                        && !Arrays.equals(sent, 0, SCHEMA_ID_BYTES, stored, 0, SCHEMA_ID_BYTES));
     }
 
     private static boolean isSame(RecordHeader sent, RecordHeader stored) {
         return sent.name().equals(stored.name()) && Arrays.equals(sent.value(), stored.value());
     }
 
-    private static Result conflict(String topic, IncomingRecord stored) {
+    static Result conflict(String topic, int partition, long offset) {
         return new Result(
-                stored.partition(),
+                partition,
                 null,
                 AdminErrors.failure(
                         ErrorCode.DUPLICATE_SEQUENCE_NUMBER,
-                        "This sequence has already written another record, at offset " + stored.offset() + " of "
-                                + topic + "-" + stored.partition() + ". Send new records with a higher sequence."));
+                        "This sequence has already written another record, at offset " + offset + " of "
+                                + topic + "-" + partition + ". Send new records with a higher sequence."));
     }
 }
