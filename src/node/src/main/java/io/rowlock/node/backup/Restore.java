@@ -6,6 +6,7 @@ import io.rowlock.broker.backup.format.Manifest;
 import io.rowlock.broker.backup.format.ObjectKeys;
 import io.rowlock.broker.cluster.backup.BackupState;
 import io.rowlock.broker.cluster.backup.RestoreOrigin;
+import io.rowlock.broker.cluster.security.AuthorizationMode;
 import io.rowlock.node.backup.BackupException.Subject;
 import io.rowlock.node.rebuild.Rebuild;
 import io.rowlock.node.registry.RegistryRestore;
@@ -20,6 +21,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import javax.sql.DataSource;
@@ -41,14 +43,22 @@ public final class Restore {
     private final BackupSource source;
     private final ObjectStore target;
     private final RestoreOptions options;
+    private final RestoreGuards guards;
     private final Clock clock;
     private final PrintWriter out;
 
     /** @param source is only read */
-    public Restore(ObjectStore source, ObjectStore target, RestoreOptions options, Clock clock, PrintWriter out) {
+    public Restore(
+            ObjectStore source,
+            ObjectStore target,
+            RestoreOptions options,
+            RestoreGuards guards,
+            Clock clock,
+            PrintWriter out) {
         this.source = new BackupSource(source);
         this.target = target;
         this.options = options;
+        this.guards = guards;
         this.clock = clock;
         this.out = out;
     }
@@ -56,7 +66,7 @@ public final class Restore {
     /** Prints the report. Needs no database. */
     public void preview() throws InterruptedException {
         try {
-            new RestoreReport(new RestorePlan(source.newest(options, out), options), out).print();
+            review(new RestorePlan(source.newest(options, out), options));
             out.println("This was a dry run, and nothing was changed.");
         } catch (IOException e) {
             throw unusable(e);
@@ -83,7 +93,7 @@ public final class Restore {
         precondition.run();
         try {
             RestorePlan plan = new RestorePlan(choose(begun), options);
-            new RestoreReport(plan, out).print();
+            review(plan);
             migration.run();
             State claimed = ClusterRebuild.underLock(
                     dataSource,
@@ -96,6 +106,18 @@ public final class Restore {
         } catch (IOException e) {
             throw unusable(e);
         }
+    }
+
+    private void review(RestorePlan plan) throws IOException, InterruptedException {
+        new RestoreReport(plan, out).print();
+        guards.check(
+                wasSecured(plan),
+                Instant.ofEpochMilli(plan.backup().manifest().recoverableAtMillis()),
+                Instant.ofEpochMilli(clock.wallMillis()));
+    }
+
+    private static boolean wasSecured(RestorePlan plan) {
+        return AuthorizationMode.isEnforced(plan.backup().metadata());
     }
 
     /** Throws if the database holds anything but this restore, or one that is unfinished. */
@@ -187,6 +209,9 @@ public final class Restore {
                         manifest.id(), 0, manifest.recoverableAtMillis(), manifest.bytes(), target.location(), ""),
                 plan.divergences(clock.wallMillis()),
                 plan.backup().losses());
+        if (wasSecured(plan) && guards.authenticates()) {
+            ClusterRestore.enforceAcls(connection, options.nodeId());
+        }
         Sql sql = new Sql(connection);
         SavedOffsetRows.write(sql, plan.offsets());
         LinkedOffsets.markAsCopies(sql, LinkedOffsets.copiesIn(plan.backup().offsets(), plan.originalTopics()));

@@ -145,8 +145,7 @@ record RestoreReport(RestorePlan plan, PrintWriter out) {
                 .forEach(
                         link -> out.println("The link " + link.name() + " is paused. It still logs in to its source."));
         if (metadata.entries().get(AuthenticatingNodes.ANY)) {
-            out.println(
-                    "The original authenticated its clients. ACLs apply only once a node that does so too has started.");
+            out.println("The original authenticated its clients.");
             out.println(
                     "Users, passwords, ACLs and tokens are those of the backup. Repeat later revocations before clients connect.");
         }

@@ -6,10 +6,12 @@ import io.rowlock.node.backup.BackupException;
 import io.rowlock.node.backup.BackupException.Subject;
 import io.rowlock.node.backup.Restore;
 import io.rowlock.node.backup.RestoreDirectory;
+import io.rowlock.node.backup.RestoreGuards;
 import io.rowlock.node.backup.RestoreOptions;
 import io.rowlock.node.bucket.BucketSettings;
 import io.rowlock.node.bucket.ObjectStores;
 import io.rowlock.node.command.CommandSettings;
+import io.rowlock.node.config.ListenerSettings;
 import io.rowlock.node.config.NodeSettings;
 import io.rowlock.node.config.files.NodeConfigReader;
 import io.rowlock.node.drill.Drill;
@@ -22,6 +24,7 @@ import io.rowlock.store.database.DatabaseUrl;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
@@ -65,6 +68,8 @@ final class RestoreCommand implements Callable<Integer> {
     private static final String NEXT_STEPS =
             "Start the nodes. Attach each application's database before its consumers start,"
                     + " so that the nodes lower the SQL positions that are beyond the restored end offsets.";
+
+    private static final int DRILL_MAX_AGE_MINUTES = 60;
 
     @Spec
     CommandSpec spec = CommandSpec.create();
@@ -125,6 +130,16 @@ final class RestoreCommand implements Callable<Integer> {
     @Option(names = "--serve", description = "Let the drill's node serve clients on this machine until Ctrl-C.")
     boolean serve;
 
+    @Option(
+            names = "--max-age-minutes",
+            paramLabel = "NUMBER",
+            description = "Fail if the recoverable time is older. Default: 60 in a drill of the newest backup.")
+    @Nullable
+    Integer maxAgeMinutes;
+
+    @Option(names = "--without-security", description = "Restore a secured cluster although this node needs no login.")
+    boolean allowsOpen;
+
     /** A drill runs this command for its own node, to which no operator must attach a database. */
     @Option(names = "--within-drill", hidden = true)
     boolean isWithinDrill;
@@ -171,6 +186,10 @@ final class RestoreCommand implements Callable<Integer> {
         pass.accept("--cluster", cluster);
         pass.accept("--manifest", manifest);
         pass.accept("--before", before);
+        if (maxAgeMinutes == null && manifest == null && before == null) {
+            pass.accept("--max-age-minutes", DRILL_MAX_AGE_MINUTES);
+        }
+        pass.accept("--max-age-minutes", maxAgeMinutes);
         return new Drill(directory, terminal).run(source.withRegion(fromRegion), choice, serve);
     }
 
@@ -182,6 +201,10 @@ final class RestoreCommand implements Callable<Integer> {
         }
         if (nodes.stream().anyMatch(id -> id < 0)) {
             throw new ParameterException(spec.commandLine(), "A node id is negative: write numbers of 0 or more.");
+        }
+        if (maxAgeMinutes != null && maxAgeMinutes < 0) {
+            throw new ParameterException(
+                    spec.commandLine(), "--max-age-minutes is " + maxAgeMinutes + ": write a number of 0 or more.");
         }
         if (fromRegion != null && !fromRegion.matches("[A-Za-z0-9][\\w-]{0,62}")) {
             throw new ParameterException(
@@ -225,6 +248,10 @@ final class RestoreCommand implements Callable<Integer> {
                     source,
                     target,
                     options,
+                    new RestoreGuards(
+                            settings.listeners(false).stream().anyMatch(ListenerSettings::authenticates),
+                            allowsOpen,
+                            maxAgeMinutes == null ? null : Duration.ofMinutes(maxAgeMinutes)),
                     new SystemClock(),
                     spec.commandLine().getOut());
             if (dryRun) {

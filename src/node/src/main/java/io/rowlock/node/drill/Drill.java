@@ -43,6 +43,7 @@ public final class Drill {
     private final Path root;
     private final Terminal terminal;
     private final DrillProcesses processes;
+    private final DrillLogin login = new DrillLogin();
 
     public Drill(Path directory, Terminal terminal) {
         this.root = directory.toAbsolutePath().normalize();
@@ -64,7 +65,7 @@ public final class Drill {
                     new ArrayList<>(List.of("restore", "--from=" + source.url(), "--nodes=1", "--within-drill"));
             restore.addAll(choice);
             restore.addAll(directory.settings());
-            int code = runToEnd(processes.of(restore, accessTo(source)));
+            int code = runToEnd(processes.of(restore, variablesOfRestore(source)));
             Duration restoring = Duration.ofNanos(System.nanoTime() - began);
             if (code == 0) {
                 code = runToEnd(processes.of(List.of("check", "--bucket=" + directory.bucketUrl()), Map.of()));
@@ -80,8 +81,8 @@ public final class Drill {
     }
 
     /** Passes the keys as variables, because other users can see a command line. */
-    private static Map<String, String> accessTo(BucketSettings source) {
-        Map<String, String> variables = new HashMap<>();
+    private Map<String, String> variablesOfRestore(BucketSettings source) {
+        Map<String, String> variables = new HashMap<>(login.variables());
         BiConsumer<String, @Nullable String> pass =
                 (name, value) -> variables.compute("ROWLOCK_OBJECT_STORAGE_" + name, (key, none) -> value);
         pass.accept("ENDPOINT", source.endpoint());
@@ -118,21 +119,20 @@ public final class Drill {
         }
         terminal.note("Starting the drill's node. Its log is " + directory.log() + ".");
         Process node = processes
-                .of(settings, Map.of())
+                .of(settings, login.variables())
                 .redirectErrorStream(true)
                 .redirectOutput(directory.log())
                 .start();
-        try (ClientSession session =
-                new Connection(Map.of(Connection.BOOTSTRAP_SERVERS, address), REQUEST_TIMEOUT).open()) {
+        try (ClientSession session = new Connection(login.clientProperties(address), REQUEST_TIMEOUT).open()) {
             Map<TopicPartition, Offsets.Range> ranges = awaitPartitions(session, node);
             Duration took = restoring.plusNanos(System.nanoTime() - began);
-            // A paused link still logs in to its source, and anyone on this machine could resume it.
+            // A paused link still logs in to its source, and a user of the backup could resume it.
             Links.list(session)
                     .forEach(link -> Links.failOver(session, link.name(), List.of(), STALL_LIMIT, reasons -> {}));
             report(ranges, took);
             if (serve) {
                 terminal.note("The node serves clients at " + address + " and the console at " + console
-                        + ", without a login. Press Ctrl-C to end the drill.");
+                        + ". " + login.instructions() + " Press Ctrl-C to end the drill.");
                 AdminSession.await(node.onExit(), "run the drill");
                 throw nodeExited(node);
             }

@@ -26,6 +26,7 @@ import io.rowlock.testkit.MemoryObjectStore;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,8 +45,12 @@ class RestoreTest {
     private final StringWriter out = new StringWriter();
 
     private String preview(RestoreOptions options) throws InterruptedException {
+        return preview(options, new RestoreGuards(true, false, null));
+    }
+
+    private String preview(RestoreOptions options, RestoreGuards guards) throws InterruptedException {
         out.getBuffer().setLength(0);
-        new Restore(sample.store, target, options, new SystemClock(), new PrintWriter(out)).preview();
+        new Restore(sample.store, target, options, guards, new SystemClock(), new PrintWriter(out)).preview();
         return out.toString();
     }
 
@@ -78,7 +83,30 @@ class RestoreTest {
                 Map.of(AuthenticatingNodes.ANY.name(), Map.of(AuthenticatingNodes.key(1), List.of("true"))));
         sample.write(1, true);
 
-        assertThat(preview(options())).contains("Repeat later revocations", "ACLs apply only once");
+        assertThat(preview(options())).contains("Repeat later revocations");
+    }
+
+    @Test
+    void aSecuredClusterBecomesOpenOnlyOnRequest() throws Exception {
+        sample.entries = MetadataEntries.of(
+                Map.of(AuthenticatingNodes.ANY.name(), Map.of(AuthenticatingNodes.key(1), List.of("true"))));
+        sample.write(1, true);
+
+        assertThatExceptionOfType(BackupException.class)
+                .isThrownBy(() -> preview(options(), new RestoreGuards(false, false, null)))
+                .withMessageContaining("--without-security");
+        assertThat(preview(options(), new RestoreGuards(false, true, null))).contains("dry run");
+    }
+
+    @Test
+    void aBackupBeyondTheMaximumAgeFails() throws Exception {
+        sample.write(1, true);
+
+        assertThatExceptionOfType(BackupException.class)
+                .isThrownBy(() -> preview(options(), new RestoreGuards(false, false, Duration.ofHours(1))))
+                .withMessageContainingAll("1970-01-01T00:00:01Z", "more than 60 minutes ago");
+        assertThat(preview(options(), new RestoreGuards(false, false, Duration.ofDays(365_000))))
+                .contains("dry run");
     }
 
     @Test

@@ -6,6 +6,7 @@ import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.loss.Divergence;
 import io.rowlock.broker.cluster.loss.Loss;
 import io.rowlock.broker.cluster.rules.BucketRestoreRules;
+import io.rowlock.broker.cluster.security.AuthorizationMode;
 import io.rowlock.broker.cluster.store.WritePriority;
 import io.rowlock.store.jdbc.DatabaseContents;
 import io.rowlock.store.jdbc.Sql;
@@ -62,6 +63,14 @@ public final class ClusterRestore {
             return true;
         });
         return sql.single(NEW_CLUSTER_ID, row -> row.getString(1));
+    }
+
+    /** Declares that a node will authenticate, so that other nodes enforce ACLs before it has started. To be called under the lock. */
+    public static void enforceAcls(Connection connection, int nodeId) {
+        ClusterLock.transact(new Sql(connection), WritePriority.ELECTION, tx -> {
+            AuthorizationMode.declare(tx.entries(), nodeId, true);
+            return true;
+        });
     }
 
     /** See {@link BucketRestoreRules#finish}. To be called {@linkplain ClusterRebuild#underLock under the lock}. */
