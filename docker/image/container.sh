@@ -1,4 +1,4 @@
-# Sourced by both images' entry points. Sets "limits" to the options that fit the container, and defines "run".
+# Sourced by both images' entry points. Sets "limits" to the options that fit the container, and defines two functions.
 
 # Usage: limit FILE_OF_CGROUP_V2 FILE_OF_CGROUP_V1. Prints nothing for "max", -1 or a number of 19 digits, which all mean no limit.
 limit() {
@@ -31,6 +31,19 @@ if [ -n "$cpus" ]; then
   limits+=("-XX:ActiveProcessorCount=$cpus")
   export MALLOC_ARENA_MAX=${MALLOC_ARENA_MAX:-$((8 * cpus))}
 fi
+
+# Usage: require_lasting_data MOUNTINFO ARGUMENT... Each "docker run" without a volume gets a new anonymous one, whose name has 64 hex
+# digits. The next container would then start an empty cluster at the old address.
+require_lasting_data() {
+  local directory=/var/lib/rowlock
+  [[ ${2:--} == -* && " ${*:2} " != *" --rowlock.data-dir="* && ! " ${*:2} " =~ \ (-h|--help|-V|--version)\  ]] || return 0
+  [[ ${TEMPORARY_DATA:-} != true && ${ROWLOCK_DATA_DIR:-} == "$directory" && ! -e $directory/meta.properties ]] || return 0
+  if grep -Eqs "/[0-9a-f]{64}/_data $directory " "$1"; then
+    echo "The container has no named volume, so the next one would start without its records." \
+      "Add -v rowlock:$directory, or -e TEMPORARY_DATA=true for a trial." >&2
+    exit 3
+  fi
+}
 
 # Usage: run FIRST_USER_ARGUMENT COMMAND... Forwards signals to the command, and exits with its code. A node exits with 143 after a
 # controlled shutdown, which Kubernetes would show as an error, so that code becomes 0.

@@ -37,8 +37,7 @@ class ArchiveTest {
                     starts++;
                     assertThat(archive.startNode(last))
                             .contains("console on http://localhost:" + archive.httpPort() + "/")
-                            .contains("data directory "
-                                    + archive.home().toRealPath().resolve("data"));
+                            .contains("data directory " + archive.dataDirectory());
                 } else if (last.startsWith("rowlock")) {
                     assertThat(terminal.run(block.text())).contains("RL004", "The repeat was rolled back.");
                 } else {
@@ -84,7 +83,7 @@ class ArchiveTest {
             Files.createSymbolicLink(
                     terminal.directory().resolve("link"), terminal.directory().relativize(archive.launcher()));
             assertThat(terminal.run("./link sql 'SELECT 1' || echo exit $?"))
-                    .contains(archive.home().toRealPath().resolve("data") + " has no embedded PostgreSQL", "exit 4");
+                    .contains(archive.dataDirectory() + " has no embedded PostgreSQL", "exit 4");
 
             assertThat(terminal.run("JAVA_HOME=none rowlock || echo exit $?")).contains("has no bin/java", "exit 2");
             terminal.run(

@@ -46,6 +46,11 @@ final class UnpackedArchive implements AutoCloseable {
         return parent.resolve(NAME);
     }
 
+    /** The node's default, for commands whose {@code HOME} is the archive's parent. */
+    Path dataDirectory() {
+        return parent.resolve(".local/share/rowlock");
+    }
+
     Path launcher() {
         return home().resolve("bin/rowlock");
     }
@@ -58,9 +63,9 @@ final class UnpackedArchive implements AutoCloseable {
         return httpPort;
     }
 
-    /** Keeps the command line away from the default address. */
+    /** Keeps the command line away from the default address, and from the real home directory. */
     Map<String, String> clientVariables() {
-        return Map.of("ROWLOCK_CLI_BOOTSTRAP_SERVER", bootstrapServer());
+        return Map.of("ROWLOCK_CLI_BOOTSTRAP_SERVER", bootstrapServer(), "HOME", parent.toString());
     }
 
     /** Kills a running node, runs a shell command in which {@code ~} is the archive's parent, and returns the log when it is ready. */

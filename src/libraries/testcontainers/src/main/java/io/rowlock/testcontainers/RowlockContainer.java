@@ -140,6 +140,7 @@ public final class RowlockContainer extends GenericContainer<RowlockContainer> {
 
     @Override
     protected void configure() {
+        addEnv("TEMPORARY_DATA", "true");
         addEnv("ROWLOCK_LISTENERS_EXTERNAL_HOST", "0.0.0.0");
         addEnv("ROWLOCK_LISTENERS_EXTERNAL_PORT", Integer.toString(EXTERNAL));
         addEnv("ROWLOCK_LISTENERS_EXTERNAL_ADVERTISED_HOST", getHost());

@@ -18,7 +18,7 @@ final class DataDirectory {
 
     private static final String KEY = NodeKeys.DATA_DIR.name();
 
-    private static final String IDENTITY_FILE = "meta.properties";
+    static final String IDENTITY_FILE = "meta.properties";
 
     /** Shell syntax that was not expanded, a stray quote, a control character or a URL. */
     private static final Pattern NOT_A_PATH =

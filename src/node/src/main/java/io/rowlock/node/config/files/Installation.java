@@ -1,14 +1,20 @@
 package io.rowlock.node.config.files;
 
 import io.rowlock.ports.RealDisk;
+import io.rowlock.ports.settings.InvalidConfigException;
 import io.smallrye.config.PropertiesConfigSource;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import org.eclipse.microprofile.config.spi.ConfigSource;
 import org.jspecify.annotations.Nullable;
 
-/** The unpacked archive whose {@code bin/rowlock} started this process. It has the settings and the data of any working directory. */
-record Installation(Path settingsFile, Path dataDirectory) {
+/**
+ * The unpacked archive whose {@code bin/rowlock} started this process. It has the same settings and data in any working directory.
+ *
+ * @param userData the user's data directory, which outlasts an archive
+ */
+record Installation(Path home, Path userData) {
 
     /** Below the working directory's file, and above the node's own defaults. */
     private static final int ORDINAL = 255;
@@ -16,14 +22,40 @@ record Installation(Path settingsFile, Path dataDirectory) {
     /** Returns null for a process that was started otherwise. */
     static @Nullable Installation ofProcess() {
         String home = System.getProperty("io.rowlock.installation");
-        return home == null ? null : in(Path.of(home));
+        String userHome = Objects.requireNonNullElse(System.getenv("HOME"), System.getProperty("user.home", ""));
+        return home == null ? null : new Installation(Path.of(home), Path.of(userHome, ".local/share/rowlock"));
     }
 
-    static Installation in(Path home) {
-        return new Installation(home.resolve("config/application.properties"), home.resolve("data"));
+    /** The directory of a node that has no {@code rowlock.data-dir}. */
+    Path dataDirectory() {
+        RealDisk disk = new RealDisk();
+        if (disk.exists(home.resolve("data"))) {
+            return home.resolve("data");
+        }
+        if (!userData.isAbsolute()) {
+            throw new InvalidConfigException("The user has no home directory for the data: set rowlock.data-dir.");
+        }
+        if (!disk.exists(userData.resolve(DataDirectory.IDENTITY_FILE))) {
+            requireNoDataBeside();
+        }
+        return userData;
+    }
+
+    /** After an upgrade, the node would start an empty cluster at the old address, and the old archive would look disposable. */
+    private void requireNoDataBeside() {
+        String[] names = home.resolveSibling("").toFile().list();
+        for (String name : names == null ? List.<String>of() : List.of(names)) {
+            Path data = home.resolveSibling(name).resolve("data");
+            if (name.startsWith("rowlock") && new RealDisk().exists(data.resolve(DataDirectory.IDENTITY_FILE))) {
+                throw new InvalidConfigException("Another archive has a node's data in " + data
+                        + ". To continue with it, stop that node and move the directory to " + userData
+                        + ". To start an empty cluster, set rowlock.data-dir=" + userData + ".");
+            }
+        }
     }
 
     List<ConfigSource> sources(SettingsFiles files) {
+        Path settingsFile = home.resolve("config/application.properties");
         return new RealDisk().exists(settingsFile)
                 ? List.of(new PropertiesConfigSource(
                         files.read(settingsFile).values(), settingsFile.toUri().toString(), ORDINAL))

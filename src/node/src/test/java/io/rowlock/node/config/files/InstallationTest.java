@@ -14,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 class InstallationTest {
 
     private Path home;
+    private Path userData;
     private WorkingDirectory installed;
     private WorkingDirectory node;
 
@@ -22,11 +23,25 @@ class InstallationTest {
         home = root.resolve("my $apps #1/rowlock");
         installed = new WorkingDirectory(home);
         node = new WorkingDirectory(Files.createDirectory(root.resolve("elsewhere")));
-        node.installation = Installation.in(home);
+        userData = root.resolve("user data");
+        node.installation = new Installation(home, userData);
     }
 
     @Test
-    void theDataIsInTheInstallationUnlessASettingNamesADirectory() {
+    void anUpgradeDoesNotStartEmptyBesideTheOldArchivesData() throws IOException {
+        Path old = Files.createDirectories(home.resolveSibling("rowlock-1.2.0").resolve("data"));
+        Files.createFile(old.resolve("meta.properties"));
+        assertThatThrownBy(node::read).hasMessageContainingAll(old.toString(), "rowlock.data-dir=" + userData);
+
+        Files.move(old, userData);
+        assertThat(node.read().settings().dataDir()).isEqualTo(userData);
+    }
+
+    @Test
+    void theDataIsTheUsersUnlessTheArchiveHasSomeOrASettingNamesADirectory() throws IOException {
+        assertThat(node.read().settings().dataDir()).isEqualTo(userData);
+
+        Files.createDirectories(home.resolve("data"));
         assertThat(node.read().settings().dataDir()).isEqualTo(home.resolve("data"));
 
         installed.write(WorkingDirectory.FILE, "rowlock.data-dir=data\n");
