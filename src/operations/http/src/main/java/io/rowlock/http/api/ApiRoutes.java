@@ -1,8 +1,10 @@
 package io.rowlock.http.api;
 
+import io.rowlock.broker.outbox.source.OutboxSource;
 import io.rowlock.broker.stats.NodeStats;
 import io.rowlock.http.api.records.RecordDecoder;
 import io.rowlock.http.api.records.RecordRoutes;
+import io.rowlock.http.api.records.TopicCreations;
 import io.rowlock.http.api.request.EventStreams;
 import io.rowlock.http.api.request.Routes;
 import io.rowlock.http.api.resources.AclRoutes;
@@ -59,7 +61,8 @@ public final class ApiRoutes {
         LinkRoutes.register(routes);
         UserRoutes.register(routes);
         AclRoutes.register(routes);
-        new RecordRoutes(decoder)
+        OutboxDatabase own = outboxes.get(OutboxSource.CLUSTER);
+        new RecordRoutes(decoder, new TopicCreations(own == null ? null : own::connect))
                 .register(
                         routes,
                         new EventStreams("tail", TAIL_THREADS, limits.tails(), limits.heartbeat()),

@@ -6,17 +6,25 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.rowlock.admin.CommandException;
+import io.rowlock.postgres.EmbeddedPostgres;
 import io.rowlock.protocol.message.OffsetCommitRequest;
 import io.rowlock.protocol.message.ProduceRequest;
+import io.rowlock.sql.SourceSettings;
 import io.rowlock.testkit.tier.LongTier;
 import io.rowlock.testkit.tier.SafetyTier;
+import io.rowlock.testkit.wait.Wait;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.Statement;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -221,6 +229,37 @@ class RedriveTest extends OnOneNode {
         assertThat(skipped.findValuesAsText("offset")).containsExactly("0");
         assertThat(skipped.at("/0/reason").asText()).contains("newer than the dead letter");
         assertThat(each(api.get(source + "/records"), "/value/text")).hasSize(3);
+    }
+
+    @Test
+    void aLaterTimestampIsNoObstacleInATopicThatPrecedesTheDeadLetter(@TempDir Path database) throws Exception {
+        String source = api.topic("future", 1);
+        String letters = api.topic("dlq.future", 1);
+        api.produce(source, "{'value':'job','timestamp':9000000}");
+        String origin = String.join(
+                ",",
+                header("__dlq.errors.topic", "future"),
+                header("__dlq.errors.partition", "0"),
+                header("__dlq.errors.offset", "0"));
+        String letter = "{'timestamp':%d,'headers':[%s]}";
+        api.produce(letters, letter.formatted(4_000, origin), letter.formatted(6_000, origin));
+        try (EmbeddedPostgres postgres = EmbeddedPostgres.launch(database)) {
+            postgres.awaitReady(Wait.TIMEOUT);
+            SourceSettings cluster =
+                    new SourceSettings("own", postgres.jdbcUrl(), postgres.username(), postgres.password(), null);
+            try (Connection connection = cluster.connect();
+                    Statement statement = connection.createStatement()) {
+                statement.execute("""
+                        CREATE SCHEMA rowlock;
+                        CREATE TABLE rowlock.topic AS SELECT 'future'::text AS name, to_timestamp(5) AS created_at""");
+            }
+
+            JsonNode result = ApiClient.serve(fixture, 1, Map.of("cluster", cluster::connect))
+                    .post(letters + "/redrive", "{'all':true}");
+
+            assertThat(result.get("skippedRecords").findValuesAsText("offset")).containsExactly("0");
+            assertThat(each(api.get(source + "/records"), "/value/text")).containsExactly("job", "job");
+        }
     }
 
     @ParameterizedTest

@@ -30,9 +30,11 @@ public final class RecordRoutes {
             @Input(min = 0) @Nullable Long offset) {}
 
     private final RecordDecoder decoder;
+    private final TopicCreations creations;
     private final ProducerPool producers = new ProducerPool();
 
-    public RecordRoutes(RecordDecoder decoder) {
+    public RecordRoutes(RecordDecoder decoder, TopicCreations creations) {
+        this.creations = creations;
         this.decoder = decoder;
     }
 
@@ -127,7 +129,7 @@ public final class RecordRoutes {
             throw Problems.invalid(
                     "Give either the field all, perhaps with until, or the fields partition and offset.");
         }
-        Redrive redrive = new Redrive(call, producers);
+        Redrive redrive = new Redrive(call, producers, creations);
         if (body.all()) {
             return redrive.all(body.until() == null ? null : Cursor.parse(body.until()));
         }

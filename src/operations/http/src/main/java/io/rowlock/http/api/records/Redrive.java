@@ -62,6 +62,7 @@ final class Redrive {
 
     private final Call call;
     private final ProducerPool producers;
+    private final TopicCreations creations;
     private final String topic;
     private final RecordScanner scan;
 
@@ -69,6 +70,7 @@ final class Redrive {
     private final Map<String, Integer> sources = new HashMap<>();
 
     private final Map<String, RecordScanner> originals = new HashMap<>();
+    private final Map<String, Long> createdAtMillis = new HashMap<>();
 
     /** Consecutive unsent letters for one partition. If one of them fails, {@link RecordWriter} sends none after it. */
     private final List<Copy> run = new ArrayList<>();
@@ -80,9 +82,10 @@ final class Redrive {
     private int redriven;
     private int skipped;
 
-    Redrive(Call call, ProducerPool producers) {
+    Redrive(Call call, ProducerPool producers, TopicCreations creations) {
         this.call = call;
         this.producers = producers;
+        this.creations = creations;
         this.topic = call.name("topic");
         this.scan = new RecordScanner(call, topic, true);
     }
@@ -218,7 +221,7 @@ final class Redrive {
             skip(
                     letter,
                     "It has no copy of the original record, and the record at that offset is newer than the dead letter."
-                            + " The topic may have been re-created. If that record is the right one, produce it again yourself.");
+                            + " So is its topic, which may have been re-created. If that record is the right one, produce it again yourself.");
             return;
         }
         chunk.add(content);
@@ -234,11 +237,15 @@ final class Redrive {
         run.add(copy);
     }
 
-    /** Without a copy or the original's timestamp, the only evidence is that an original precedes its dead letter. */
-    private static boolean mayBeAnotherRecord(IncomingRecord found, IncomingRecord letter, DeadLetter origin) {
+    /**
+     * Without a copy or the original's timestamp, the evidence is that the record or its topic precedes the dead letter. A producer
+     * can set any timestamp, so a later one alone does not show that the topic was re-created.
+     */
+    private boolean mayBeAnotherRecord(IncomingRecord found, IncomingRecord letter, DeadLetter origin) {
         return !hasCopy(letter)
                 && origin.timestamp() == null
-                && found.timestampMillis() - CLOCK_SKEW_MILLIS > letter.timestampMillis();
+                && found.timestampMillis() - CLOCK_SKEW_MILLIS > letter.timestampMillis()
+                && createdAtMillis.computeIfAbsent(origin.topic(), creations::millis) > letter.timestampMillis();
     }
 
     private static boolean hasCopy(IncomingRecord letter) {
