@@ -3,6 +3,7 @@ package io.rowlock.node.config.files;
 import io.rowlock.ports.RealDisk;
 import io.rowlock.ports.settings.InvalidConfigException;
 import io.smallrye.config.PropertiesConfigSource;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -36,21 +37,30 @@ record Installation(Path home, Path userData) {
             throw new InvalidConfigException("The user has no home directory for the data: set rowlock.data-dir.");
         }
         if (!disk.exists(userData.resolve(DataDirectory.IDENTITY_FILE))) {
-            requireNoDataBeside();
+            requireNoDataBeside(disk);
         }
         return userData;
     }
 
     /** After an upgrade, the node would start an empty cluster at the old address, and the old archive would look disposable. */
-    private void requireNoDataBeside() {
-        String[] names = home.resolveSibling("").toFile().list();
-        for (String name : names == null ? List.<String>of() : List.of(names)) {
+    private void requireNoDataBeside(RealDisk disk) {
+        for (String name : siblings(disk)) {
             Path data = home.resolveSibling(name).resolve("data");
-            if (name.startsWith("rowlock") && new RealDisk().exists(data.resolve(DataDirectory.IDENTITY_FILE))) {
+            if (name.startsWith("rowlock") && disk.exists(data.resolve(DataDirectory.IDENTITY_FILE))) {
                 throw new InvalidConfigException("Another archive has a node's data in " + data
                         + ". To continue with it, stop that node and move the directory to " + userData
                         + ". To start an empty cluster, set rowlock.data-dir=" + userData + ".");
             }
+        }
+    }
+
+    private List<String> siblings(RealDisk disk) {
+        Path parent = home.getParent();
+        try {
+            return parent != null && disk.exists(parent) ? disk.list(parent) : List.of();
+        } catch (IOException e) {
+            throw new InvalidConfigException(
+                    "Cannot look for an earlier archive's data in " + parent + " (" + e + "): set rowlock.data-dir.");
         }
     }
 
