@@ -73,6 +73,8 @@ public final class MigrationSource implements AutoCloseable {
                 byte[] body = Objects.requireNonNullElse(json, "{}")
                         .replace('\'', '"')
                         .getBytes(UTF_8);
+                // On a reused connection, this server delays each response by 40 ms, and a link requests over 100 ids.
+                exchange.getResponseHeaders().set("Connection", "close");
                 exchange.sendResponseHeaders(json == null ? 404 : 200, body.length);
                 exchange.getResponseBody().write(body);
             }
