@@ -46,7 +46,7 @@ record Installation(Path home, Path userData) {
     private void requireNoDataBeside(RealDisk disk) {
         for (String name : siblings(disk)) {
             Path data = home.resolveSibling(name).resolve("data");
-            if (name.startsWith("rowlock") && disk.exists(data.resolve(DataDirectory.IDENTITY_FILE))) {
+            if (name.startsWith("rowlock-") && disk.exists(data.resolve(DataDirectory.IDENTITY_FILE))) {
                 throw new InvalidConfigException("Another archive has a node's data in " + data
                         + ". To continue with it, stop that node and move the directory to " + userData
                         + ". To start an empty cluster, set rowlock.data-dir=" + userData + ".");
