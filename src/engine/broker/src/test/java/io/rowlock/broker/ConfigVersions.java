@@ -103,8 +103,10 @@ final class ConfigVersions {
                         ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
                         ErrorCode.INVALID_REQUEST,
                         ErrorCode.INVALID_REQUEST);
-        assertThat(own()).isEqualTo(Map.of("segment.ms", "3000"));
+        assertThat(own()).isEqualTo(Map.of("retention.ms", "1000", "segment.ms", "3000"));
         alter(version, false, all(TOPIC, topic, Map.of()));
+        assertThat(own()).isEqualTo(Map.of("retention.ms", "1000"));
+        change(1, false, one(TOPIC, topic, 1, "retention.ms", ""));
         assertThat(own()).isEmpty();
     }
 

@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** AlterConfigs, versions 0 to 2 (KIP-133): replaces the whole configuration of topics, groups and brokers. */
+/** AlterConfigs, versions 0 to 2 (KIP-133): replaces the settings of topics, groups and brokers, except for {@link OmittedSettings}. */
 public final class AlterConfigsHandler implements ApiHandler<AlterConfigsRequest, AlterConfigsResponse> {
 
     private final ConfigAlterer alterer;

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * The requested changes to one config resource.
  *
  * @param type Kafka's resource type code; not validated yet
- * @param replacesAll whether settings that the request omits are removed, as in AlterConfigs
+ * @param replacesAll whether settings that the request omits are removed, as in AlterConfigs; see {@link OmittedSettings}
  */
 record ConfigAlteration(byte type, String name, boolean replacesAll, List<ConfigOp> ops) {
 

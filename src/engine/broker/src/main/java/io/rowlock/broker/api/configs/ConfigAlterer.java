@@ -238,13 +238,12 @@ public final class ConfigAlterer {
     }
 
     private CompletionStage<List<Outcome>> change(List<StoredChange> stored, List<ConfigAlteration> alterations) {
-        MetadataImage before = image.get();
         return store.alterConfigs(stored.stream().map(StoredChange::change).toList())
                 .thenCompose(results -> settled(stored, results))
                 .thenApply(outcomes -> {
                     for (int i = 0; i < stored.size(); i++) {
                         if (outcomes.get(i).equals(Outcome.DONE)) {
-                            OmittedSettings.report(alterations.get(stored.get(i).index()), before, image.get());
+                            OmittedSettings.report(alterations.get(stored.get(i).index()), image.get());
                         }
                     }
                     return outcomes;

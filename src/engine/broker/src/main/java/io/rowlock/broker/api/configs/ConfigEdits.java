@@ -51,10 +51,10 @@ final class ConfigEdits {
     /** Validates the topic's whole configuration, including settings that the request does not change. */
     ConfigChange.Edit ofTopic(ConfigAlteration alteration, FeatureLevels features) {
         return (current, overrides) -> {
-            Map<String, String> next = HiddenConfig.settingsOf(current);
-            if (alteration.replacesAll()) {
-                next.keySet().removeIf(name -> !isActiveSafeguard(name, current));
-            }
+            BrokerSettings broker = staticSettings.withUsable(overrides, self, unusable -> {});
+            Map<String, String> next =
+                    alteration.replacesAll() ? OmittedSettings.keptOfTopic(current) : HiddenConfig.settingsOf(current);
+            inheritPolicy(alteration, TopicConfigs.CLEANUP_POLICY.name(), broker, next);
             Reject rejection = applyAll(alteration, TopicConfigs::find, next);
             if (rejection != null) {
                 return rejection;
@@ -66,7 +66,6 @@ final class ConfigEdits {
                             ErrorCode.POLICY_VIOLATION,
                             "A link copies this topic and its settings. Change them in its source.");
                 }
-                BrokerSettings broker = staticSettings.withUsable(overrides, self, unusable -> {});
                 DeletionProtection.checkAvailable(next, features.isEnabled(Feature.RECOVERY));
                 RetentionConsumers.checkAvailable(next, features.isEnabled(Feature.CONSUMERS));
                 if (DeletionProtection.isOn(next)) {
@@ -91,12 +90,15 @@ final class ConfigEdits {
         };
     }
 
-    /** A tool that replaces all settings sends only those that it manages. A safeguard therefore ends only by an explicit value. */
-    private static boolean isActiveSafeguard(String name, Map<String, String> configs) {
-        return (name.equals(DeletionProtection.NAME) && DeletionProtection.isOn(configs))
-                || (RetentionConsumers.isSetting(name)
-                        && !RetentionConsumers.of(configs).names().isEmpty())
-                || (SchemaConfigs.contains(name) && SchemaConfigs.validatesAny(configs));
+    /**
+     * Makes a change of an unset cleanup policy start from the inherited one. Kafka starts from {@code delete}, so appending
+     * {@code compact} to an inherited {@code compact} would turn retention on.
+     */
+    private static void inheritPolicy(
+            ConfigAlteration alteration, String name, BrokerSettings inherited, Map<String, String> next) {
+        if (alteration.ops().stream().anyMatch(op -> isListOp(op) && op.name().equals(name))) {
+            next.putIfAbsent(name, inherited.layers().topicDefault(TopicConfigs.CLEANUP_POLICY));
+        }
     }
 
     /** The id -1 stands for the nodes without values of their own. */
@@ -110,7 +112,8 @@ final class ConfigEdits {
 
     /** Validates the group's whole configuration. Its bounds are static broker settings. */
     Decision ofGroup(ConfigAlteration alteration, Map<String, String> current) {
-        Map<String, String> next = alteration.replacesAll() ? new TreeMap<>() : new TreeMap<>(current);
+        Map<String, String> next =
+                alteration.replacesAll() ? OmittedSettings.keptOfGroup(current) : new TreeMap<>(current);
         Reject rejection = applyAll(alteration, GroupConfigs::find, next);
         try {
             return rejection != null
@@ -141,7 +144,10 @@ final class ConfigEdits {
     /** Validates only the changed settings. Other stored ones may come from another Rowlock version. */
     ConfigChange.Edit ofBroker(ConfigResource resource, ConfigAlteration alteration) {
         return (current, overrides) -> {
-            Map<String, String> next = alteration.replacesAll() ? new TreeMap<>() : new TreeMap<>(current);
+            Map<String, String> next =
+                    alteration.replacesAll() ? OmittedSettings.keptOfBroker(current) : new TreeMap<>(current);
+            inheritPolicy(
+                    alteration, "log.cleanup.policy", staticSettings.withUsable(overrides, -1, unusable -> {}), next);
             for (ConfigOp op : alteration.ops()) {
                 Setting setting = BrokerConfigs.find(op.name());
                 if (isListOp(op) && !isList(setting)) {
@@ -210,7 +216,7 @@ final class ConfigEdits {
             case ConfigOp.SET -> configs.put(op.name(), value);
             case ConfigOp.DELETE -> configs.remove(op.name());
             default -> {
-                // An unset list starts from Kafka's default, not from the broker's value.
+                // An unset list starts from Kafka's default.
                 String before = configs.getOrDefault(
                         op.name(), setting == null || setting.defaultValue() == null ? "" : setting.defaultValue());
                 List<String> words = new ArrayList<>(words(before));

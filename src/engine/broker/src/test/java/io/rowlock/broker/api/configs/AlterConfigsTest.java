@@ -19,7 +19,6 @@ import io.rowlock.protocol.message.IncrementalAlterConfigsRequest.AlterConfigsRe
 import io.rowlock.protocol.message.IncrementalAlterConfigsRequest.AlterableConfig;
 import io.rowlock.protocol.message.IncrementalAlterConfigsResponse;
 import io.rowlock.protocol.message.IncrementalAlterConfigsResponse.AlterConfigsResourceResponse;
-import io.rowlock.testkit.LoggedWarnings;
 import io.rowlock.testkit.tier.SafetyTier;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -421,7 +420,7 @@ class AlterConfigsTest {
     // AlterConfigs
 
     @Test
-    void alterConfigsReplacesAllThatIsSet() {
+    void alterConfigsReplacesOrdinarySettings() {
         create(Map.of("segment.ms", "1", "retention.ms", "2"));
         change(BROKER, "", op(SET, "max.connections", "20"), op(SET, "log.retention.ms", "1"));
         AlterConfigsRequest request = new AlterConfigsRequest()
@@ -435,19 +434,59 @@ class AlterConfigsTest {
                 .extracting(AlterConfigsResponse.AlterConfigsResourceResponse::errorMessage)
                 .containsExactly(null, null, "Unknown resource type 8", "Null value not supported for : retention.ms");
         assertThat(cluster.topic("t").configs()).isEqualTo(Map.of("retention.ms", "3"));
-        assertThat(cluster.image().brokerOverrides().allNodes()).isEqualTo(Map.of("max.connections", "30"));
+        assertThat(cluster.image().brokerOverrides().allNodes())
+                .isEqualTo(Map.of("max.connections", "30", "log.retention.ms", "1"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "retention.ms,                   log.retention.ms,                  -1,        true",
+        "retention.ms,                   log.retention.ms,                  1000,      true",
+        "retention.bytes,                log.retention.bytes,               -1,        true",
+        "cleanup.policy,                 log.cleanup.policy,                compact,   true",
+        "delete.retention.ms,            log.cleaner.delete.retention.ms,   999999999, true",
+        "min.compaction.lag.ms,          log.cleaner.min.compaction.lag.ms, 60000,     true",
+        "flush.messages,                 log.flush.interval.messages,       1,         true",
+        "min.insync.replicas,            min.insync.replicas,               3,         true",
+        "min.insync.replicas,            min.insync.replicas,               1,         false",
+        "unclean.leader.election.enable, unclean.leader.election.enable,    false,     true",
+        "unclean.leader.election.enable, unclean.leader.election.enable,    true,      false",
+        "compression.type,               compression.type,                  zstd,      false"
+    })
+    void alterConfigsKeepsAnOmittedSettingThatGuardsRecords(
+            String ofTopic, String ofBroker, String value, boolean kept) {
+        create(Map.of(ofTopic, value));
+        assertThat(change(resource(BROKER, "", op(SET, ofBroker, value)), resource(BROKER, "1", op(SET, ofBroker, value))))
+                .containsExactly("NONE", "NONE");
+
+        replaceAll("max.message.bytes", "5000");
+        replaceAll(BROKER, "", "max.connections", "30");
+        replaceAll(BROKER, "1", "max.connections", "30");
+
+        String expected = kept ? value : null;
+        assertThat(cluster.topic("t").configs().get(ofTopic)).isEqualTo(expected);
+        assertThat(cluster.image().brokerOverrides().allNodes().get(ofBroker)).isEqualTo(expected);
+        assertThat(cluster.image().brokerOverrides().ofNode(1).get(ofBroker)).isEqualTo(expected);
     }
 
     @Test
-    void alterConfigsLogsTheTopicSettingsThatItRemoves() {
-        create(Map.of("retention.ms", "-1", "segment.ms", "5"));
-        try (LoggedWarnings warnings = new LoggedWarnings(OmittedSettings.class.getName())) {
-            replaceAll("segment.ms", "6");
-            replaceAll("segment.ms", "7");
-            change(TOPIC, "t", op(DELETE, "segment.ms", null));
+    void alterConfigsKeepsTheDeliveryLimitOfAGroup() {
+        assertThat(change(GROUP, "g", op(SET, "share.delivery.count.limit", "25")))
+                .isEqualTo("NONE");
+        replaceAll(GROUP, "g", "share.isolation.level", "read_committed");
+        assertThat(groupValues("g"))
+                .isEqualTo(Map.of("share.delivery.count.limit", "25", "share.isolation.level", "read_committed"));
+    }
 
-            assertThat(warnings.messages()).singleElement().asString().contains("{retention.ms=-1} of topic t");
-        }
+    @Test
+    void appendingToAnInheritedPolicyDoesNotTurnRetentionOn() {
+        create(Map.of());
+        assertThat(change(BROKER, "", op(SET, "log.cleanup.policy", "compact"))).isEqualTo("NONE");
+        assertThat(change(BROKER, "1", op(APPEND, "log.cleanup.policy", "compact")))
+                .isEqualTo("NONE");
+        assertThat(change(TOPIC, "t", op(APPEND, "cleanup.policy", "compact"))).isEqualTo("NONE");
+        assertThat(cluster.image().brokerOverrides().ofNode(1)).containsEntry("log.cleanup.policy", "compact");
+        assertThat(cluster.topic("t").configs()).containsEntry("cleanup.policy", "compact");
     }
 
     @ParameterizedTest
@@ -471,12 +510,18 @@ class AlterConfigsTest {
 
         assertThat(change(TOPIC, "t", op(SET, name, off))).isEqualTo("NONE");
         replaceAll("retention.ms", "7");
-        assertThat(cluster.topic("t").configs()).isEqualTo(Map.of("retention.ms", "7"));
+        assertThat(cluster.topic("t").configs())
+                .containsEntry("retention.ms", "7")
+                .doesNotContainKey(name);
     }
 
     private void replaceAll(String name, String value) {
+        replaceAll(TOPIC, "t", name, value);
+    }
+
+    private void replaceAll(int type, String resource, String name, String value) {
         AlterConfigsRequest request =
-                new AlterConfigsRequest().setResources(List.of(replaced(TOPIC, "t", name, value)));
+                new AlterConfigsRequest().setResources(List.of(replaced(type, resource, name, value)));
         assertThat(cluster.connection(2)
                         .answer(new AlterConfigsHandler(alterer), request)
                         .responses())
