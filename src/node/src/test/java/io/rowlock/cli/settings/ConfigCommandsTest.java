@@ -23,10 +23,10 @@ class ConfigCommandsTest extends OnOneNode {
         run(command + " --dry-run -c " + name + "=" + value);
         assertThat(run(command)).doesNotContainPattern(row);
 
-        run(command + " -c " + name + "=" + value);
+        run(command + " --yes -c " + name + "=" + value);
         assertThat(run(command)).containsPattern(row);
 
-        run(command + " --delete-config " + name);
+        run(command + " --yes --delete-config " + name);
         assertThat(run(command + " --all-configs")).doesNotContainPattern(row);
     }
 

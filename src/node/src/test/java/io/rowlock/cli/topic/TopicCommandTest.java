@@ -76,7 +76,7 @@ class TopicCommandTest extends OnOneNode {
         assertThat(command().run("consume long -e -p 0 --from 2").err()).isEmpty();
         assertThat(command().run("topic trim long --before 7d").err()).contains("no records before");
 
-        run("topic alter long -c cleanup.policy=compact");
+        run("topic alter long -c cleanup.policy=compact --yes");
         assertThat(fail(1, "topic trim long --before latest --yes")).contains("cleanup.policy must include delete");
     }
 
@@ -225,7 +225,7 @@ class TopicCommandTest extends OnOneNode {
     }
 
     @Test
-    void countsTheRecordsThatASettingDeletesAndAsksOnlyOnATerminal() {
+    void countsTheRecordsThatASettingDeletesAndNeedsAConfirmation() {
         run("topic create aged -c retention.ms=-1");
         command()
                 .input("{\"value\":0,\"timestamp\":1}\n{\"value\":1,\"timestamp\":2}\n{\"value\":2}")
@@ -248,7 +248,11 @@ class TopicCommandTest extends OnOneNode {
                         .run("topic alter aged -c retention.bytes=1GiB")
                         .err())
                 .isEmpty();
-        assertThat(command().run("topic alter aged -c retention.ms=1d").err()).contains("deletes about 2 records.");
+        assertThat(fail(2, "topic alter aged -c retention.ms=1d")).contains("deletes about 2 records.", "--yes");
+        assertThat(fail(2, "topic alter aged -c cleanup.policy=compact")).contains("--yes");
+        assertThat(run("topic describe aged")).doesNotContain("86400000", "compact");
+        assertThat(command().run("topic alter aged -c retention.ms=1d --yes").err())
+                .contains("deletes about 2 records.");
         assertThat(run("topic describe aged")).contains("86400000");
     }
 }

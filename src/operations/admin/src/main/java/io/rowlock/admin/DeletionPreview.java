@@ -17,8 +17,8 @@ import java.util.regex.Pattern;
  */
 public record DeletionPreview(long records, long bucketRecords, long compactedRecords, boolean complete) {
 
-    private static final Pattern DELETING =
-            Pattern.compile("(log\\.)?(retention\\..*|cleanup\\.policy)|remote\\.storage\\.enable");
+    private static final Pattern DELETING = Pattern.compile("(log\\.)?(retention\\..*|cleanup\\.policy)"
+            + "|(log\\.cleaner\\.)?min\\.compaction\\.lag\\.ms|remote\\.storage\\.enable");
 
     static boolean canDelete(String setting) {
         return DELETING.matcher(setting).matches();

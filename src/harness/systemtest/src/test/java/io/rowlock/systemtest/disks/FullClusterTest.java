@@ -75,7 +75,7 @@ class FullClusterTest {
             cluster.awaitInSync("automatic");
 
             for (String remedy :
-                    List.of("topic trim bulk --before latest --yes", "topic alter bulk --config retention.ms=1000")) {
+                    List.of("topic trim bulk --before latest --yes", "topic alter bulk --config retention.ms=1000 --yes")) {
                 fillAllDisks();
                 if (remedy.contains("retention")) {
                     cluster.node(2).kill();

@@ -240,7 +240,7 @@ class OrdinaryYearTest extends Year {
         site.rowlock("topic alter payments --config retention.consumers=*").expectSuccess();
         stopAll();
         payments.send(30);
-        site.rowlock("topic alter payments --config retention.ms=1000").expectSuccess();
+        site.rowlock("topic alter payments --config retention.ms=1000 --yes").expectSuccess();
         try {
             site.metadata.await(
                     "SELECT lag_seconds >= 12 FROM rowlock.v_consumers WHERE topic = 'payments' AND name = 'python-own'",
@@ -252,7 +252,7 @@ class OrdinaryYearTest extends Year {
                             + " JOIN rowlock.topic USING (topic_id) WHERE name = 'payments'",
                     "t");
         } finally {
-            site.rowlock("topic alter payments --delete-config retention.ms --delete-config retention.consumers")
+            site.rowlock("topic alter payments --delete-config retention.ms --delete-config retention.consumers --yes")
                     .expectSuccess();
         }
     }

@@ -58,11 +58,13 @@ public final class SettingOptions {
                             name + " is not among " + settings.subject() + ", so deleting it changes nothing."));
         }
         Optional<String> warning = settings.preview(changes).warning();
+        warning.ifPresent(terminal::note);
         if (dryRun) {
-            warning.ifPresent(terminal::note);
             settings.validate(changes);
         } else {
-            warning.ifPresent(text -> confirmation.warn(terminal, text));
+            if (warning.isPresent()) {
+                confirmation.require(terminal, "Continue?");
+            }
             settings.alter(changes);
         }
     }

@@ -35,12 +35,4 @@ public final class Confirmation {
             terminal.confirm(question);
         }
     }
-
-    /** Prints the warning, and asks only on a terminal. For commands that scripts may run without {@code --yes}. */
-    public void warn(Terminal terminal, String warning) {
-        terminal.note(warning);
-        if (terminal.isInteractive()) {
-            require(terminal, "Continue?");
-        }
-    }
 }

@@ -52,7 +52,7 @@ record RetentionChange(TopicSettings before, TopicSettings after, long atMillis)
 
     private boolean beginsCompaction() {
         return after.cleanupCompact()
-                && !before.cleanupCompact()
+                && (!before.cleanupCompact() || after.minCompactionLagMs() < before.minCompactionLagMs())
                 && !after.tiering().enabled();
     }
 
