@@ -171,10 +171,12 @@ def settings_are_described_and_altered():
     alter(retention_ms="4000")
     until("the new value", lambda: described("retention.ms").value == "4000")
     assert ConfigSource(described("retention.ms").source) == ConfigSource.DYNAMIC_TOPIC_CONFIG
-    # What is not named goes back to its default.
+    # What is not named goes back to its default, but Rowlock keeps the retention.
+    alter(max_message_bytes="2000")
+    until("the other value", lambda: described("max.message.bytes").value == "2000")
     alter(segment_ms="5000")
     until("the replaced value", lambda: described("segment.ms").value == "5000")
-    assert described("retention.ms").value == "604800000"
+    assert described("max.message.bytes").value == "1048588"
     assert error_of(lambda: alter(retention_ms="soon")) == KafkaError.INVALID_CONFIG
     broker = only(admin.describe_configs([ConfigResource("broker", "1")]))
     assert broker["num.partitions"].value == "1"

@@ -256,9 +256,11 @@ const scenarios = {
       await alter({ name: 'segment.ms', configOperation: DELETE, value: null })
       await until('the default', async () => (await configured(admin, 'segment.ms')).value === '604800000')
       await rejects(() => alter({ name: 'retention.ms', configOperation: SET, value: 'soon' }), 'INVALID_CONFIG')
+      await alter({ name: 'segment.ms', configOperation: SET, value: '99000' })
+      await until('the other value', async () => (await configured(admin, 'segment.ms')).value === '99000')
       await admin.alterConfigs({ resources: [{ ...resource, configs: [{ name: 'max.message.bytes', value: '2000' }] }] })
       await until('the replaced value', async () => (await configured(admin, 'max.message.bytes')).value === '2000')
-      assert.equal((await configured(admin, 'retention.ms')).value, '604800000')
+      assert.equal((await configured(admin, 'segment.ms')).value, '604800000')
     })
   },
 

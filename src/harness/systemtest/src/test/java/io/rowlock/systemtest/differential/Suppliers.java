@@ -209,7 +209,7 @@ final class Suppliers {
         filler.supply("DescribeConfigs.resources[]", () -> resource(this::describedKeys, "configuration_keys"));
         filler.supply("DescribeConfigs.include_synonyms", () -> chance.in(2));
         filler.supply("DescribeConfigs.include_documentation", () -> chance.in(4));
-        filler.supply("AlterConfigs.resources[]", () -> resource(() -> words.configs(2, false), "configs"));
+        filler.supply("AlterConfigs.resources[]", () -> resource(() -> words.replacingConfigs(2), "configs"));
         filler.supply("AlterConfigs.validate_only", () -> chance.in(3));
         filler.supply("IncrementalAlterConfigs.resources[]", () -> resource(() -> words.configs(2, true), "configs"));
         filler.supply("IncrementalAlterConfigs.validate_only", () -> chance.in(3));

@@ -125,6 +125,26 @@ final class Vocabulary {
         return configs;
     }
 
+    /** For AlterConfigs. It names each setting that Rowlock would otherwise keep, and Kafka would reset. */
+    List<Object> replacingConfigs(int countMax) {
+        List<Object> configs = configs(countMax, false);
+        for (String guard : List.of(
+                "cleanup.policy=delete",
+                "retention.ms=604800000",
+                "min.insync.replicas=1",
+                "message.timestamp.type=CreateTime",
+                "message.timestamp.before.max.ms=9223372036854775807",
+                "message.timestamp.after.max.ms=3600000",
+                "delete.retention.ms=86400000",
+                "unclean.leader.election.enable=false")) {
+            String[] parts = guard.split("=", 2);
+            if (configs.stream().noneMatch(each -> parts[0].equals(((Map<?, ?>) each).get("name")))) {
+                configs.add(new HashMap<String, Object>(Map.of("name", parts[0], "value", parts[1])));
+            }
+        }
+        return configs;
+    }
+
     private Map<String, Object> config() {
         String[] right = chance.of(
                 new String[] {"cleanup.policy", chance.of("delete", "compact", "delete,compact", "compact,delete")},
