@@ -483,7 +483,8 @@ class StoredFieldsTest {
 
     @Test
     void deletedName() {
-        DeletedName name = new DeletedName("orders", A, 1, 2, new TopicStart(3, List.of(4L, 5L)));
+        DeletedName name = new DeletedName(
+                "orders", A, 1, 2, new TopicStart(3, List.of(4L, 5L)), false, 6, 7, Map.of("a", "8", "b", ""));
         DeletedName.store(entries, List.of(name));
 
         List<String> key = fields(constant(DeletedName.class, "KEY"), "topic=orders");
@@ -496,8 +497,14 @@ class StoredFieldsTest {
                         "formerId=" + A,
                         "deletedAt=1",
                         "restorableUntil=2",
-                        "nextStart=3,4,5"),
+                        "nextStart=3,4,5",
+                        "hadPositions=false",
+                        "partitions=6",
+                        "replicationFactor=7",
+                        "settings=a=8\nb="),
                 Map.of("orders", name));
+        assertThat(decoded(DeletedName.STORED, key, List.of(A.toString(), "1", "2", "3,4,5")))
+                .isEqualTo(Map.of("orders", new DeletedName("orders", A, 1, 2, name.next(), true, 0, 0, Map.of())));
     }
 
     @ParameterizedTest

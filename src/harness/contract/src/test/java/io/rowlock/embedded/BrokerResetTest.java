@@ -40,6 +40,27 @@ class BrokerResetTest {
         assertThat(consume(broker, "readers", "orders", 1)).containsExactly("three");
     }
 
+    @Test
+    void aProducerRecreatesADeletedTopicAsItWasUntilAReset() {
+        broker.createTopic("ledger", 3, Map.of("retention.ms", "-1"));
+        StockClients.delete(broker, "ledger");
+        produce(broker, "ledger", "one");
+        assertThat(StockClients.config(broker, "ledger", "retention.ms")).isEqualTo("-1");
+        try (KafkaConsumer<String, String> consumer = consumer(broker, "idle", "ledger")) {
+            assertThat(consumer.partitionsFor("ledger")).hasSize(3);
+        }
+
+        broker.reset();
+
+        produce(broker, "ledger", "two");
+        assertThat(StockClients.config(broker, "ledger", "retention.ms")).isEqualTo("604800000");
+        try (KafkaConsumer<String, String> consumer = consumer(broker, "idle", "ledger")) {
+            TopicPartition partition = new TopicPartition("ledger", 0);
+            assertThat(consumer.partitionsFor("ledger")).hasSize(1);
+            assertThat(consumer.endOffsets(List.of(partition))).isEqualTo(Map.of(partition, 1L));
+        }
+    }
+
     /** Simulates an application that keeps running across tests. */
     @Test
     void anActiveConsumerContinues() {

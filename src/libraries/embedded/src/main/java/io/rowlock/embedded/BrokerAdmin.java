@@ -65,6 +65,10 @@ final class BrokerAdmin {
         withConnection(requests -> create(requests, topics));
     }
 
+    void forgetDeletedTopics() {
+        engine.forgetDeletedTopics();
+    }
+
     void createMissing(List<TopicToCreate> topics) {
         if (topics.isEmpty()) {
             return;

@@ -67,6 +67,7 @@ final class BrokerReset {
         delete(
                 requests,
                 names(topics).stream().filter(name -> !consumed.contains(name)).toList());
+        administration.forgetDeletedTopics();
         create(
                 requests,
                 declared.stream()
@@ -110,7 +111,7 @@ final class BrokerReset {
     }
 
     /** A running producer may auto-create a declared topic with the broker's defaults. That topic is deleted again. */
-    private static void create(Requests requests, List<TopicToCreate> topics) {
+    private void create(Requests requests, List<TopicToCreate> topics) {
         List<TopicToCreate> missing = topics;
         for (int attempt = 1; attempt < ATTEMPTS_MAX && !missing.isEmpty(); attempt++) {
             Set<String> taken = BrokerAdmin.createIfAbsent(requests, missing);
@@ -118,6 +119,7 @@ final class BrokerReset {
                     .filter(topic -> taken.contains(topic.name()))
                     .toList();
             delete(requests, taken);
+            administration.forgetDeletedTopics();
         }
         BrokerAdmin.create(requests, missing);
     }

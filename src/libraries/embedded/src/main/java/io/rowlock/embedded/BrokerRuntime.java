@@ -5,12 +5,14 @@ import io.rowlock.broker.assembly.BrokerConfig;
 import io.rowlock.broker.assembly.BrokerPorts;
 import io.rowlock.broker.assembly.BrokerStores;
 import io.rowlock.broker.assembly.ListenerAddress;
+import io.rowlock.broker.cluster.MetadataAccess;
 import io.rowlock.broker.cluster.MetadataCache;
 import io.rowlock.broker.cluster.image.Endpoint;
 import io.rowlock.broker.cluster.membership.Membership;
 import io.rowlock.broker.cluster.memory.InMemoryMetadataStore;
 import io.rowlock.broker.cluster.security.NodeSecurity;
 import io.rowlock.broker.cluster.store.NodeRegistration;
+import io.rowlock.broker.cluster.undo.DeletedName;
 import io.rowlock.broker.config.BrokerSettings;
 import io.rowlock.broker.partition.storage.Durability;
 import io.rowlock.broker.security.ListenerSecurity;
@@ -34,6 +36,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Assembles and runs the broker of a single-node cluster, with in-memory metadata and group stores. */
@@ -68,6 +71,8 @@ final class BrokerRuntime implements AutoCloseable {
     private final RunningBroker broker;
     /** Null if the client listener is not secured. */
     private final @Nullable AdminListener admin;
+    /** Set during the start. */
+    private @Nullable MetadataAccess metadataAccess;
 
     private BrokerRuntime(
             int wantedPort,
@@ -144,6 +149,7 @@ final class BrokerRuntime implements AutoCloseable {
         storage.persistChangesOf(metadata);
         metadata.start();
         parts.add(metadata::close);
+        metadataAccess = new MetadataAccess(store, metadata, metadata::awaitVersion);
         if (admin != null && security.listener().authenticates()) {
             admin.storeUser(store);
             Blocking.await("Loading the users and ACLs", metadata.awaitVersion(security.store(store)));
@@ -197,6 +203,15 @@ final class BrokerRuntime implements AutoCloseable {
 
     void attachOutbox(SourceSettings source) {
         broker.attachOutbox(source.name(), JdbcOutboxSource.of(source));
+    }
+
+    /** Makes each deleted name start afresh: at offset 0, and with the default settings. */
+    void forgetDeletedTopics() {
+        Blocking.await(
+                "Forgetting the deleted topics",
+                Objects.requireNonNull(metadataAccess)
+                        .updateEntries(entries -> DeletedName.remove(
+                                entries, entries.get(DeletedName.STORED).keySet())));
     }
 
     BrokerSecurity security() {

@@ -1,10 +1,8 @@
 package io.rowlock.broker.simulation;
 
 import io.rowlock.broker.cluster.image.TopicInfo;
-import io.rowlock.broker.cluster.loss.Loss;
 import io.rowlock.broker.cluster.store.NewTopic;
 import io.rowlock.broker.cluster.undo.PendingDeletion;
-import io.rowlock.broker.cluster.undo.TopicStart;
 import io.rowlock.broker.partition.Partition;
 import io.rowlock.broker.partition.storage.Durability;
 import io.rowlock.protocol.ApiKey;
@@ -12,12 +10,10 @@ import io.rowlock.protocol.message.DeleteTopicsRequest;
 import io.rowlock.testkit.SimRandom;
 import io.rowlock.testkit.wait.Wait;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
@@ -83,7 +79,6 @@ public final class RecreationSimulation extends SeededSimulation {
         /** The acknowledged offsets of each topic, in the order of their creation. */
         private final Map<UUID, NavigableSet<Long>> acknowledged = new LinkedHashMap<>();
 
-        private final Map<UUID, Long> starts = new HashMap<>();
 
         Operator(SimCluster cluster) {
             this.cluster = cluster;
@@ -121,7 +116,6 @@ public final class RecreationSimulation extends SeededSimulation {
         }
 
         private void produce(TopicInfo topic) {
-            starts.put(topic.id(), TopicStart.of(topic.configs()).offset(0));
             NavigableSet<Long> offsets = acknowledged.computeIfAbsent(topic.id(), id -> new TreeSet<>());
             RestoringOperator.produce(world, producer, topic, "key", offset -> offsets.add(offset));
         }
@@ -148,12 +142,6 @@ public final class RecreationSimulation extends SeededSimulation {
         void check() {
             long end = 0;
             for (Map.Entry<UUID, NavigableSet<Long>> topic : acknowledged.entrySet()) {
-                long start = Objects.requireNonNull(starts.get(topic.getKey()));
-                if (Loss.in(cluster.image()).stream()
-                        .anyMatch(loss -> loss.message().contains("offset " + start + " in partition 0"))) {
-                    world.events.count("deletions without a leader");
-                    end = start;
-                }
                 if (!topic.getValue().isEmpty()) {
                     if (topic.getValue().first() < end) {
                         throw new ClientHistory.Violation(

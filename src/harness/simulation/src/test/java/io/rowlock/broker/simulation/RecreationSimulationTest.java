@@ -55,11 +55,11 @@ class RecreationSimulationTest {
     @ParameterizedTest(name = "{0}")
     @CsvSource(textBlock = """
         a position,                       payments, true,   0, 2
-        no position,                      other,    true,   0, 0
+        no position,                      other,    true,   0, 2
         the setting is off,               payments, false,  0, 0
         a database that does not respond, other,    true,  60, 2
         """)
-    void onlyATopicThatMayHaveAPositionContinues(
+    void everyTopicContinuesUnlessTheSettingIsOff(
             String situation, String consumed, String setting, int latencySeconds, long start) {
         SimSite site = new SimSite(1, Map.of("recreated.topics.continue.offsets", setting), null);
         SimOutbox database = startWithPosition(site, consumed);

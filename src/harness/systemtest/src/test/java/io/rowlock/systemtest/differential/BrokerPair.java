@@ -107,6 +107,8 @@ final class BrokerPair implements AutoCloseable {
         Map<String, String> settings = new LinkedHashMap<>(more);
         SETTINGS.forEach((name, value) -> settings.put("rowlock.broker." + name, value));
         settings.put("rowlock.log.durability", "async");
+        // The sequences re-create topics, and compare their offsets with Kafka's.
+        settings.put("rowlock.broker.recreated.topics.continue.offsets", "false");
         return TestServers.node("differential-rowlock", settings);
     }
 

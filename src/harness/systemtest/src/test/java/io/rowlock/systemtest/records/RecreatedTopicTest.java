@@ -70,6 +70,11 @@ class RecreatedTopicTest {
                 .topicId();
     }
 
+    /** The first offset of a re-created topic whose predecessor had this many records. Apache Kafka starts again at 0. */
+    private static long startAfter(long records) {
+        return Target.current() == Target.KAFKA ? 0 : records;
+    }
+
     private void delete(String topic) {
         Clients.done(admin.deleteTopics(List.of(topic)).all());
     }
@@ -117,11 +122,12 @@ class RecreatedTopicTest {
         Uuid second = recreate(topic, first);
 
         assertMeansNothing(first);
-        PartitionData fresh = raw.fetch(13, second, 0);
+        long start = startAfter(3);
+        PartitionData fresh = raw.fetch(13, second, start);
         assertThat(fresh.errorCode()).isZero();
-        assertThat(fresh.highWatermark()).isZero();
-        assertThat(raw.fetch(13, second, 3).errorCode()).isEqualTo(Errors.OFFSET_OUT_OF_RANGE.code());
-        assertThat(raw.produce(second, "new").baseOffset()).isZero();
+        assertThat(fresh.highWatermark()).isEqualTo(start);
+        assertThat(raw.fetch(13, second, start + 3).errorCode()).isEqualTo(Errors.OFFSET_OUT_OF_RANGE.code());
+        assertThat(raw.produce(second, "new").baseOffset()).isEqualTo(start);
         assertThat(raw.metadata(13, second).name()).isEqualTo(topic);
         assertThat(raw.commit(Clients.uniqueName("committer"), second, 1)).isEqualTo(Errors.NONE);
         assertThat(Clients.readAll(server, List.of(new TopicPartition(topic, 0)), Map.of()))
@@ -167,10 +173,11 @@ class RecreatedTopicTest {
 
         raw.produce(second, "new");
         ForgottenTopic forgotten = new ForgottenTopic().setTopicId(first).setPartitions(List.of(0));
-        FetchResponseData moved = raw.fetch(17, session, 3, List.of(RawTopic.wanted(second, 0)), List.of(forgotten));
+        FetchResponseData moved =
+                raw.fetch(17, session, 3, List.of(RawTopic.wanted(second, startAfter(1))), List.of(forgotten));
         assertThat(moved.responses().get(0).topicId()).isEqualTo(second);
         assertThat(only(moved).errorCode()).isZero();
-        assertThat(only(moved).highWatermark()).isEqualTo(1);
+        assertThat(only(moved).highWatermark()).isEqualTo(startAfter(1) + 1);
     }
 
     private static PartitionData only(FetchResponseData response) {
@@ -203,9 +210,10 @@ class RecreatedTopicTest {
             assertThat(records)
                     .extracting(record -> new String(record.value(), UTF_8))
                     .containsExactly("new", "new", "new", "new", "new");
-            assertThat(records).extracting(ConsumerRecord::offset).containsExactly(0L, 1L, 2L, 3L, 4L);
+            long start = startAfter(50);
+            assertThat(records).extracting(record -> record.offset() - start).containsExactly(0L, 1L, 2L, 3L, 4L);
             consumer.commitSync();
-            assertThat(Clients.committed(admin, group)).containsEntry(new TopicPartition(topic, 0), 5L);
+            assertThat(Clients.committed(admin, group)).containsEntry(new TopicPartition(topic, 0), start + 5);
         }
     }
 

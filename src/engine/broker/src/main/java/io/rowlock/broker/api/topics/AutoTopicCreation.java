@@ -7,11 +7,14 @@ import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.TopicNames;
 import io.rowlock.broker.cluster.placement.TopicService;
 import io.rowlock.broker.cluster.store.NewTopic;
+import io.rowlock.broker.cluster.undo.DeletedName;
 import io.rowlock.broker.config.BrokerSettings;
 import io.rowlock.broker.config.group.GroupSettings;
 import io.rowlock.broker.share.deadletter.DeadLetterTopics;
 import io.rowlock.ports.RandomSource;
 import io.rowlock.protocol.ErrorCode;
+import io.rowlock.protocol.message.CreateTopicsRequest.CreatableTopic;
+import io.rowlock.protocol.message.CreateTopicsRequest.CreatableTopicConfig;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -99,8 +102,8 @@ public final class AutoTopicCreation implements TopicService {
                     || awaitRestore(name, image) != null) {
                 continue;
             }
-            TopicDecision decision =
-                    planner.plan(name, DeadLetterTopics.configsForAutoCreation(name, deadLetters, image));
+            Map<String, String> configs = DeadLetterTopics.configsForAutoCreation(name, deadLetters, image);
+            TopicDecision decision = planImplicitly(planner, name, configs, image, () -> planner.plan(name, configs));
             if (decision instanceof Reject reject) {
                 errors.put(name, reject.error());
             } else if (decision instanceof Create create
@@ -123,13 +126,49 @@ public final class AutoTopicCreation implements TopicService {
     public CompletionStage<Map<String, String>> createMissing(
             Collection<String> names, Map<String, String> configs, MetadataImage image) {
         return createMissing(
-                names, image, (planner, name) -> unlessAwaited(name, image, () -> planner.plan(name, configs)));
+                names,
+                image,
+                (planner, name) -> planImplicitly(planner, name, configs, image, () -> planner.plan(name, configs)));
     }
 
-    private TopicDecision unlessAwaited(String name, MetadataImage image, Supplier<TopicDecision> plan) {
-        return awaitRestore(name, image) == null
-                ? plan.get()
-                : new Reject(ErrorCode.POLICY_VIOLATION, "It has SQL consumers, and awaits its restore.");
+    /**
+     * Plans a topic that nobody has asked for. A running producer re-creates a deleted topic within seconds. With the defaults, a
+     * compacted topic would then lose its records after a week, so it gets its former settings, partitions and replicas.
+     *
+     * @param configs apply where the deleted topic had no value
+     * @param asNew plans a topic whose name was not deleted recently
+     */
+    private TopicDecision planImplicitly(
+            TopicPlanner planner,
+            String name,
+            Map<String, String> configs,
+            MetadataImage image,
+            Supplier<TopicDecision> asNew) {
+        if (awaitRestore(name, image) != null) {
+            return new Reject(ErrorCode.POLICY_VIOLATION, "It has SQL consumers, and awaits its restore.");
+        }
+        DeletedName former = restores.recentlyDeleted(name, image);
+        if (former == null) {
+            return asNew.get();
+        }
+        Map<String, String> all = new HashMap<>(configs);
+        all.putAll(former.settings());
+        CreatableTopic topic = new CreatableTopic()
+                .setName(name)
+                .setNumPartitions(former.partitions())
+                .setReplicationFactor((short) TopicPlanner.USE_DEFAULT)
+                .setConfigs(all.entrySet().stream()
+                        .map(each -> new CreatableTopicConfig()
+                                .setName(each.getKey())
+                                .setValue(each.getValue()))
+                        .toList());
+        TopicDecision decision = planner.plan(topic);
+        if (decision instanceof Create create && create.topic().replicas().get(0).size() < former.replicationFactor()) {
+            // Fails if the cluster has shrunk, and then the default applies.
+            TopicDecision asBefore = planner.plan(topic.setReplicationFactor((short) former.replicationFactor()));
+            return asBefore instanceof Create ? asBefore : decision;
+        }
+        return decision;
     }
 
     /** As {@link #createInternal}, with the same replicas, for a share group's dead letters. */
@@ -138,7 +177,8 @@ public final class AutoTopicCreation implements TopicService {
         return createMissing(
                 List.of(topic),
                 image,
-                (planner, name) -> unlessAwaited(name, image, () -> planner.planInternal(name, configs)));
+                (planner, name) ->
+                        planImplicitly(planner, name, configs, image, () -> planner.planInternal(name, configs)));
     }
 
     @Override

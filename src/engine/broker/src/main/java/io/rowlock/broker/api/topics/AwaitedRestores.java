@@ -36,6 +36,12 @@ public final class AwaitedRestores {
         return deleted.formerId();
     }
 
+    /** See {@link DeletedName#recent}. */
+    @Nullable
+    DeletedName recentlyDeleted(String name, MetadataImage image) {
+        return DeletedName.recent(image, name, clock.wallMillis());
+    }
+
     private void forgetOld() {
         neededAtMillis.values().removeIf(time -> clock.wallMillis() - time > REPORTED_FOR_MILLIS);
     }

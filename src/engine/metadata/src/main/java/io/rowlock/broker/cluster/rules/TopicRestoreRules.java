@@ -89,6 +89,7 @@ final class TopicRestoreRules {
 
     private static boolean hadSuccessorWithRecords(@Nullable DeletedName last, RestoredTopic origin) {
         return last != null
+                && last.hadPositions()
                 && !last.formerId().equals(origin.formerId())
                 && IntStream.range(0, origin.ends().size())
                         .anyMatch(index -> last.next().offset(index) > origin.end(index));

@@ -196,7 +196,7 @@ public enum StateKind {
                     PROMOTION,
                     FAILOVER,
                     FAILBACK),
-            reset("The new topic has those of its creation.", RECREATED_TOPIC)),
+            reset("The new topic has those of its creation, or the former ones if it is auto-created.", RECREATED_TOPIC)),
     DELETION_PROTECTION(
             "deletion protection",
             Map.of(),
@@ -347,9 +347,7 @@ public enum StateKind {
                     "[Move them](../deploy/standby-cluster.md#move-the-positions), as after a failover.",
                     PROMOTION,
                     FAILBACK),
-            conditional(
-                    "The new topic continues the offsets of the deleted one only if the database is attached.",
-                    RECREATED_TOPIC)),
+            kept("The new topic continues the offsets of the deleted one.", RECREATED_TOPIC)),
     OUTBOX(
             "outbox rows and scheduled records in an application database",
             Map.of(),

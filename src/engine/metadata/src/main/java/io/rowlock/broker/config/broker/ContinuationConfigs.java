@@ -15,7 +15,7 @@ public final class ContinuationConfigs {
     public static final Setting RECREATED_TOPICS = Setting.named(
                     "recreated.topics.continue.offsets", SettingType.BOOLEAN, "true")
             .documented(
-                    "Whether a topic that has positions in an attached database continues its offsets when it is re-created. The value at its deletion counts.");
+                    "Whether a re-created topic continues the offsets of the deleted one, instead of starting at 0. The value at its deletion counts.");
     public static final Setting STALL_TIMEOUT = Setting.named("consumer.stall.timeout.ms", SettingType.LONG, "300000")
             .validatedBy(ValueRule.atLeast(0))
             .documented(

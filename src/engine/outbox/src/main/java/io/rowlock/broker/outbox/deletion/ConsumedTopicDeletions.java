@@ -5,7 +5,6 @@ import io.rowlock.broker.cluster.feature.Feature;
 import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.TopicInfo;
-import io.rowlock.broker.cluster.loss.Loss;
 import io.rowlock.broker.cluster.store.DeleteTopicResult;
 import io.rowlock.broker.cluster.undo.DeletedName;
 import io.rowlock.broker.cluster.undo.PendingDeletion;
@@ -33,10 +32,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Deletes topics, and stores a {@link DeletedName} for each that has SQL consumers. Thread-safe and non-blocking.
+ * Deletes topics, and stores a {@link DeletedName} for each. Thread-safe and non-blocking.
  *
  * <p>A consumer has position 10 in its own database, and the topic is re-created. If the new topic began at offset 0, {@code rowlock.consume} would
- * take its first ten records for processed.
+ * take its first ten records for processed. That database need not be attached, so every topic continues its offsets.
  *
  * <p>The next topic also keeps the ends of the partitions that it lacks, or a partition that is added again would begin
  * at offset 0. The first active node finishes a deletion that stays marked, because a crash would otherwise leave a
@@ -63,13 +62,9 @@ public record ConsumedTopicDeletions(
         List<TopicInfo> topics = find(ids);
         return Stages.forEach(relays.entrySet(), relay -> search(relay.getKey(), relay.getValue(), topics))
                 .thenCompose(found -> {
-                    List<UUID> continued = topics.stream()
-                            .filter(topic -> settings.get().continuesRecreatedTopics()
-                                    && found.stream()
-                                            .anyMatch(each ->
-                                                    each.highestPositions().containsKey(topic.name())))
-                            .map(TopicInfo::id)
-                            .toList();
+                    List<UUID> continued = settings.get().continuesRecreatedTopics()
+                            ? topics.stream().map(TopicInfo::id).toList()
+                            : List.of();
                     return stopWrites(continued).thenCompose(stopped -> {
                         FinalOffsets ends = new FinalOffsets(
                                 peers,
@@ -121,45 +116,23 @@ public record ConsumedTopicDeletions(
     private CompletionStage<List<DeleteTopicResult>> finish(
             List<UUID> ids, Set<UUID> continued, List<TopicConsumers> found, FinalOffsets ends) {
         List<DeletedName> names = new ArrayList<>();
-        List<Loss> losses = new ArrayList<>();
         for (TopicInfo topic : find(ids)) {
             PendingDeletion mark = PendingDeletion.of(topic.configs());
-            if (mark != null && found.stream().anyMatch(each -> each.topics().contains(topic.name()))) {
-                // In this order, so that a late response cannot confirm an end that the start lacks.
-                List<Integer> unconfirmed = ends.unconfirmed(topic);
-                TopicStart next = continued.contains(topic.id())
-                        ? ends.next(topic, highestPositions(topic, found))
-                        : TopicStart.ZERO;
-                names.add(new DeletedName(
-                        topic.name(), topic.id(), mark.sinceMillis(), mark.restorableUntilMillis(), next));
-                if (!unconfirmed.isEmpty()) {
-                    losses.add(unknownEnds(topic, unconfirmed, next));
-                }
-            }
+            boolean isConsumed = found.stream().anyMatch(each -> each.topics().contains(topic.name()));
+            names.add(DeletedName.of(
+                    topic,
+                    mark == null ? clock.wallMillis() : mark.sinceMillis(),
+                    mark != null && isConsumed ? mark.restorableUntilMillis() : 0,
+                    continued.contains(topic.id()) ? ends.next(topic, highestPositions(topic, found)) : TopicStart.ZERO,
+                    found.stream().anyMatch(each -> each.highestPositions().containsKey(topic.name()))));
         }
-        CompletionStage<Void> reported = losses.isEmpty()
-                ? CompletableFuture.completedFuture(null)
-                : metadata.updateEntries(entries -> Loss.report(entries, losses));
-        return reported.thenCompose(done -> metadata.store().deleteTopics(ids, names));
+        return metadata.store().deleteTopics(ids, names);
     }
 
     private static Map<Integer, Long> highestPositions(TopicInfo topic, List<TopicConsumers> found) {
         return found.stream()
                 .flatMap(each -> each.highestPositions().getOrDefault(topic.name(), Map.of()).entrySet().stream())
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, Math::max));
-    }
-
-    private static Loss unknownEnds(TopicInfo topic, List<Integer> partitions, TopicStart next) {
-        return new Loss(
-                "the deletion of a topic",
-                topic.name(),
-                partitions,
-                "Topic " + topic.name()
-                        + " was deleted while partitions had no working leader. If it is re-created, they continue at their highest known offsets. Reset any higher position in an attached database, which would skip records: "
-                        + partitions.stream()
-                                .map(index -> "offset " + next.offset(index) + " in partition " + index)
-                                .collect(Collectors.joining(", "))
-                        + ".");
     }
 
     private List<TopicInfo> find(List<UUID> ids) {

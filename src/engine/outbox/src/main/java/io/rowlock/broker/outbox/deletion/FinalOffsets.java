@@ -23,8 +23,8 @@ import java.util.concurrent.ConcurrentHashMap;
 /**
  * Collects the end offsets of topics with a {@link PendingDeletion}. For one run. Thread-safe.
  *
- * <p>A dead node must not prevent the deletion. A partition whose leader does not respond in time therefore takes the
- * highest end of a replica or a position, and the deletion reports a loss.
+ * <p>A dead node must not prevent the deletion. A partition whose leader does not respond in time therefore continues far
+ * beyond the highest end of a replica or a position.
  */
 final class FinalOffsets {
 
@@ -34,6 +34,9 @@ final class FinalOffsets {
 
     /** An application can store any position. A higher one would leave the next topic too few offsets. */
     private static final long POSITION_MAX = 1L << 52;
+
+    /** Exceeds the records that a leader can have beyond the known end: a million per second would take 12 days. */
+    private static final long UNKNOWN_END_GAP = 1L << 40;
 
     private final PeerRequests peers;
     private final Scheduler scheduler;
@@ -92,14 +95,6 @@ final class FinalOffsets {
         }
     }
 
-    /** The partitions whose leader has not responded. */
-    List<Integer> unconfirmed(TopicInfo topic) {
-        return topic.partitions().stream()
-                .map(PartitionInfo::index)
-                .filter(index -> unconfirmed.contains(new PartitionId(topic.id(), index)))
-                .toList();
-    }
-
     /**
      * Returns the start of the topic's successor.
      *
@@ -112,8 +107,11 @@ final class FinalOffsets {
                 index < Math.max(topic.partitions().size(), own.offsets().size());
                 index++) {
             PartitionId id = new PartitionId(topic.id(), index);
-            long position = unconfirmed.contains(id) ? Math.min(POSITION_MAX, positions.getOrDefault(index, 0L)) : 0;
-            offsets.add(Math.max(Math.max(own.offset(index), position), ends.getOrDefault(id, 0L)));
+            // In this order, so that a late response cannot confirm an end that the start lacks.
+            boolean isUnknown = unconfirmed.contains(id);
+            long end = Math.max(own.offset(index), ends.getOrDefault(id, 0L));
+            long position = Math.min(POSITION_MAX, positions.getOrDefault(index, 0L));
+            offsets.add(isUnknown ? Math.max(end, position) + UNKNOWN_END_GAP : end);
         }
         return new TopicStart(
                 1

@@ -244,7 +244,7 @@ class ExactlyOnceListenerTest {
 
         recreateBetweenTwoPolls(context, "replaced", "a", "b", "z");
 
-        assertBookedOnce("replaced", 3, "old", "a", "b", "z");
+        assertBookedOnce("replaced", 4, "old", "a", "b", "z");
     }
 
     @Test
