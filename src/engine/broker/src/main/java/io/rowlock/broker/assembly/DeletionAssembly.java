@@ -2,6 +2,7 @@ package io.rowlock.broker.assembly;
 
 import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.cluster.store.DeleteTopicResult;
+import io.rowlock.broker.cluster.store.MovedReplica;
 import io.rowlock.broker.cluster.undo.PendingDeletion;
 import io.rowlock.broker.outbox.OutboxRelay;
 import io.rowlock.broker.outbox.deletion.ConsumedTopicDeletions;
@@ -19,7 +20,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentSkipListMap;
 
-/** The last step of each topic deletion, which looks after SQL consumers. It also finishes such steps of nodes that have stopped. */
+/**
+ * The last step of each topic deletion, which looks after SQL consumers. It also finishes such steps of nodes that have stopped, and the
+ * removal of this node's {@linkplain MovedReplica moved replicas}.
+ */
 public final class DeletionAssembly implements FeatureAssembly {
 
     private static final System.Logger LOG = System.getLogger(DeletionAssembly.class.getName());
@@ -32,6 +36,7 @@ public final class DeletionAssembly implements FeatureAssembly {
     private final ConsumedTopicDeletions deletions;
     private final OutageLogger outage;
     private final PeriodicTask checks;
+    private final PeriodicTask movedReplicas;
     private volatile Set<UUID> pendingBefore = Set.of();
 
     public DeletionAssembly(BrokerContext node) {
@@ -43,6 +48,11 @@ public final class DeletionAssembly implements FeatureAssembly {
                 node.scheduler(),
                 () -> pending(node.image().topics()).isEmpty() ? null : CHECK_INTERVAL,
                 this::finishAbandoned,
+                outage::failed);
+        this.movedReplicas = new PeriodicTask(
+                node.scheduler(),
+                () -> MovedReplica.finished(node.image(), node.id()).isEmpty() ? null : CHECK_INTERVAL,
+                this::finishMovedReplicas,
                 outage::failed);
         node.peers().serve(ApiKey.FINAL_OFFSETS, new FinalOffsetsService(node.partitions()));
     }
@@ -62,7 +72,18 @@ public final class DeletionAssembly implements FeatureAssembly {
             if (!pending(change.topics()).isEmpty()) {
                 checks.start();
             }
+            movedReplicas.start();
         });
+        movedReplicas.start();
+    }
+
+    /** Also removes the directories that the start had to keep, because their partitions had no leader then. */
+    private CompletionStage<?> finishMovedReplicas() {
+        List<MovedReplica> finished = MovedReplica.finished(node.image(), node.id());
+        return node.partitions()
+                .removeObsoleteDirectories()
+                .thenCompose(removed -> node.access().updateEntries(entries -> MovedReplica.remove(entries, finished)))
+                .thenRun(outage::succeeded);
     }
 
     /** The backup finishes the deletions that include an upload. */
@@ -86,5 +107,6 @@ public final class DeletionAssembly implements FeatureAssembly {
     @Override
     public void stop() {
         checks.stop();
+        movedReplicas.stop();
     }
 }

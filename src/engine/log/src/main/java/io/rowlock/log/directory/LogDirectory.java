@@ -227,7 +227,8 @@ public final class LogDirectory implements AutoCloseable {
         return found;
     }
 
-    private @Nullable UUID topicIdOnDisk(TopicPartition partition) throws IOException {
+    /** The topic that the partition's directory belongs to, or null. Blocks on the disk. */
+    public @Nullable UUID topicIdOnDisk(TopicPartition partition) throws IOException {
         try {
             return PartitionMetadataFile.read(disk, directories.path(partition));
         } catch (CorruptLogException damaged) {

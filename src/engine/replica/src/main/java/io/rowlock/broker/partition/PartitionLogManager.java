@@ -1,7 +1,6 @@
 package io.rowlock.broker.partition;
 
 import io.rowlock.broker.cluster.image.MetadataImage;
-import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.partition.PartitionView.Status;
 import io.rowlock.broker.partition.storage.DirectoryWarnings;
 import io.rowlock.broker.partition.storage.LogLoadingProgress;
@@ -25,18 +24,20 @@ import io.rowlock.ports.DiskFullException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -63,6 +64,9 @@ public final class PartitionLogManager {
 
     private final Map<TopicPartition, Checkpoint> closed = new HashMap<>();
     private boolean allClean = true;
+
+    /** Whether the metadata says that a topic id is deleted. */
+    private volatile Predicate<UUID> isDeleted = topicId -> false;
 
     /**
      * @param diskPool runs blocking work, and recovers one log per thread
@@ -154,6 +158,11 @@ public final class PartitionLogManager {
         try {
             return directory.openLog(name, key.topicId(), config, producerConfig);
         } catch (InconsistentTopicIdException e) {
+            UUID former = directory.topicIdOnDisk(name);
+            if (former != null && isDeleted.test(former)) {
+                directory.delete(name);
+                return directory.openLog(name, key.topicId(), config, producerConfig);
+            }
             // The directory belongs to a topic that the metadata no longer has. It may still be needed if PostgreSQL
             // was restored.
             Path stray = directory.renameAsStray(name);
@@ -172,20 +181,50 @@ public final class PartitionLogManager {
         diskPool.execute(() -> DirectoryWarnings.log(directory, image, nodeId));
     }
 
-    /** See {@link ReplicaManager#directories}. */
-    CompletableFuture<Set<PartitionId>> directories() {
+    /** Lets a new topic replace the directories of a deleted one, instead of setting them aside. */
+    void setDeletedTopics(Predicate<UUID> topicIds) {
+        isDeleted = topicIds;
+    }
+
+    /** The partitions that have a directory. */
+    CompletableFuture<List<PartitionKey>> directories() {
         return CompletableFuture.supplyAsync(
                 () -> {
                     try {
                         return directory.partitions().entrySet().stream()
-                                .map(each -> new PartitionId(
-                                        each.getValue(), each.getKey().partition()))
-                                .collect(Collectors.toSet());
+                                .map(each -> new PartitionKey(
+                                        each.getValue(),
+                                        each.getKey().topic(),
+                                        each.getKey().partition()))
+                                .sorted(Comparator.comparing(PartitionKey::directoryName))
+                                .toList();
                     } catch (IOException e) {
                         throw new UncheckedIOException(e);
                     }
                 },
                 diskPool);
+    }
+
+    /** Removes the directory of a log that is not open, unless another topic has taken its place. Never fails. */
+    CompletableFuture<Void> removeUnopened(PartitionKey key) {
+        return inOrder(key, executor -> {
+                    try {
+                        if (key.topicId().equals(directory.topicIdOnDisk(directoryOf(key)))) {
+                            LOG.log(
+                                    System.Logger.Level.INFO,
+                                    "Removing the directory {0}, whose replica was deleted or moved while this node was down",
+                                    key);
+                            removeFiles(key);
+                        }
+                    } catch (IOException e) {
+                        throw new UncheckedIOException(e);
+                    }
+                    return CompletableFuture.completedFuture(null);
+                })
+                .exceptionally(failure -> {
+                    LOG.log(System.Logger.Level.ERROR, "Cannot remove the directory " + key, failure);
+                    return null;
+                });
     }
 
     /** Closes the partition and its log. */

@@ -8,6 +8,8 @@ import io.rowlock.broker.cluster.image.PartitionInfo;
 import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.cluster.loss.OffsetGap;
 import io.rowlock.broker.cluster.loss.UncleanPartitions;
+import io.rowlock.broker.cluster.store.MovedReplica;
+import io.rowlock.broker.cluster.undo.DeletedTopicIds;
 import io.rowlock.broker.cluster.undo.TopicStart;
 import io.rowlock.broker.config.InvalidSettingException;
 import io.rowlock.broker.metrics.MetricSink;
@@ -27,6 +29,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -114,6 +117,7 @@ public final class ReplicaManager {
         }
         // Set first, so that a request for a deleted topic finds it unknown rather than leaderless.
         image = next;
+        logs.setDeletedTopics(topicId -> DeletedTopicIds.contains(next, topicId));
         logs.queue().startGroup();
         List<CompletableFuture<Void>> changes = new ArrayList<>();
         changes.add(settling);
@@ -143,7 +147,45 @@ public final class ReplicaManager {
             TopicInfo before = delta.brokerOverrides() == null ? previous.topic(topic.id()) : null;
             changes.addAll(assignIfConfigValid(before, topic, topic.partitions(), brokerEpoch, delta.complete()));
         });
+        if ((previous == MetadataImage.EMPTY || delta.complete()) && mayHaveObsoleteDirectories(next)) {
+            changes.add(removeObsoleteDirectories().exceptionally(failure -> {
+                LOG.log(System.Logger.Level.ERROR, "Cannot search the data directory for obsolete replicas", failure);
+                return null;
+            }));
+        }
         settling = CompletableFuture.allOf(changes.toArray(CompletableFuture[]::new));
+    }
+
+    private static boolean mayHaveObsoleteDirectories(MetadataImage image) {
+        return !image.entries().get(DeletedTopicIds.STORED).isEmpty()
+                || !image.entries().get(MovedReplica.STORED).isEmpty();
+    }
+
+    /** Removes the directories of the topics that were deleted, and of the replicas that moved away, while this node was down. */
+    public CompletableFuture<Void> removeObsoleteDirectories() {
+        return logs.directories().thenCompose(this::removeIfObsolete);
+    }
+
+    /** Holds the lock, so that a replica which is assigned here again opens its log only after the removal. */
+    private synchronized CompletableFuture<Void> removeIfObsolete(List<PartitionKey> directories) {
+        if (closing) {
+            return CompletableFuture.completedFuture(null);
+        }
+        List<CompletableFuture<Void>> removals = directories.stream()
+                .filter(key -> locate(image.topic(key.topicId()), key.index(), ErrorCode.UNKNOWN_TOPIC_ID)
+                                .partition()
+                        == null)
+                .filter(key -> DeletedTopicIds.contains(image, key.topicId()) || hasMoved(key.id()))
+                .map(logs::removeUnopened)
+                .toList();
+        CompletableFuture<Void> removed = CompletableFuture.allOf(removals.toArray(CompletableFuture[]::new));
+        // A shutdown waits for them.
+        settling = CompletableFuture.allOf(settling, removed);
+        return removed;
+    }
+
+    private boolean hasMoved(PartitionId id) {
+        return new MovedReplica(environment.nodeId(), id).isObsolete(image);
     }
 
     /** Orders known topics before new ones, so that an election does not wait for thousands of topics in the same delta. */
@@ -178,7 +220,8 @@ public final class ReplicaManager {
 
     /** The partitions that have a directory on this node, whether or not they are assigned to it. */
     public CompletionStage<Set<PartitionId>> directories() {
-        return logs.directories();
+        return logs.directories()
+                .thenApply(keys -> keys.stream().map(PartitionKey::id).collect(Collectors.toSet()));
     }
 
     /** Skips a topic with settings that this version rejects, so that the other topics are still served. */
@@ -226,6 +269,9 @@ public final class ReplicaManager {
                 if (partition == null) {
                     partition = create(topic, info.index(), topicSettings);
                     next[info.index()] = partition;
+                    if (hasMoved(partition.key().id())) {
+                        changes.add(logs.removeUnopened(partition.key()));
+                    }
                     changes.add(logs.open(
                             partition,
                             info.offlineReplicas().contains(environment.nodeId()),

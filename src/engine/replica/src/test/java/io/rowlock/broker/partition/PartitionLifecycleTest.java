@@ -10,9 +10,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.broker.cluster.image.EligibleLeaderReplicas;
 import io.rowlock.broker.cluster.image.MetadataDelta;
+import io.rowlock.broker.cluster.image.MetadataEntries;
 import io.rowlock.broker.cluster.image.PartitionInfo;
 import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.cluster.store.ReplicaCondition;
+import io.rowlock.broker.config.BrokerOverrides;
 import io.rowlock.broker.partition.PartitionView.Status;
 import io.rowlock.broker.partition.SimulatedPartitions.Append;
 import io.rowlock.protocol.ErrorCode;
@@ -32,6 +34,8 @@ import java.util.concurrent.RejectedExecutionException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Closing, deleting, checkpointing and coming back after a crash. */
 class PartitionLifecycleTest {
@@ -124,6 +128,74 @@ class PartitionLifecycleTest {
         assertThat(sim.disk.exists(ROOT.resolve("t-0"))).isFalse();
         assertThat(missing.view().status()).isEqualTo(Status.CLOSED);
         assertThat(sim.disk.exists(ROOT.resolve("u-0"))).isTrue();
+    }
+
+    /** Writes five records, and restarts the node with metadata that has these topics and entries. */
+    private void returnTo(List<TopicInfo> topics, Map<String, Map<List<String>, List<String>>> entries)
+            throws IOException {
+        sim.append(sim.assign(TOPIC), 1, batch(5));
+        sim.syncAll();
+        sim.die(false);
+        sim.start();
+        sim.apply(new MetadataDelta(
+                sim.image().version() + 1,
+                true,
+                "c",
+                List.of(),
+                topics,
+                Set.of(),
+                Map.of(),
+                BrokerOverrides.NONE,
+                MetadataEntries.of(entries)));
+        sim.owner.runAll();
+        sim.syncAll();
+    }
+
+    private static Map<String, Map<List<String>, List<String>>> deletionOf(TopicInfo topic) {
+        return Map.of("deleted-topic", Map.of(List.of(topic.id().toString()), List.of("1")));
+    }
+
+    private static Map<String, Map<List<String>, List<String>>> moveInHistory(int timeline) {
+        return Map.of(
+                "moved-replica", Map.of(List.of("1", TOPIC.id().toString(), "0"), List.of(Integer.toString(timeline))));
+    }
+
+    @Test
+    void aTopicThatWasDeletedWhileTheNodeWasDownLosesItsFiles() throws IOException {
+        returnTo(List.of(), deletionOf(TOPIC));
+        assertThat(sim.disk.exists(ROOT.resolve("t-0"))).isFalse();
+    }
+
+    @Test
+    void aTopicThatTheMetadataHasLostKeepsItsFiles() throws IOException {
+        returnTo(List.of(), deletionOf(topic("u", 2, 0)));
+        assertThat(sim.disk.exists(ROOT.resolve("t-0"))).isTrue();
+    }
+
+    @Test
+    void aDeletedTopicIsNotSetAsideForItsSuccessor() throws IOException {
+        TopicInfo successor = topic("t", 2, 0);
+        returnTo(List.of(successor), deletionOf(TOPIC));
+        assertThat(sim.disk.list(ROOT)).noneMatch(name -> name.endsWith("-stray"));
+        assertThat(sim.directory().partitions().values()).containsExactly(successor.id());
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource({"a move, 0, 2, false", "a move in another history, 7, 2, true", "no leader, 0, -1, true"})
+    void aMovedReplicaLosesItsFilesOnlyOnEvidence(String situation, int timeline, int leader, boolean kept)
+            throws IOException {
+        returnTo(
+                List.of(topic("t", 1, new PartitionInfo(0, leader, 1, 1, List.of(2), List.of(2)))),
+                moveInHistory(timeline));
+        assertThat(sim.disk.exists(ROOT.resolve("t-0"))).as(situation).isEqualTo(kept);
+    }
+
+    @Test
+    void aReplicaThatMovedAwayAndBackStartsEmpty() throws IOException {
+        returnTo(List.of(topic("t", 1, new PartitionInfo(0, 2, 1, 1, List.of(2, 1), List.of(2)))), moveInHistory(0));
+        Partition replica =
+                Objects.requireNonNull(sim.partitions().find(TOPIC.id(), "", 0).partition());
+        assertThat(replica.view().openLog().endOffset()).isZero();
     }
 
     @Test

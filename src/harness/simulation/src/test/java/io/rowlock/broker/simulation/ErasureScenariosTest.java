@@ -182,6 +182,7 @@ class ErasureScenariosTest {
         assertThat(site.world.events.of("reads of chunks")).isPositive();
     }
 
+    /** This deletion stores no topic id, like those of release 1.2.0, so the node cannot remove the directory itself. */
     @Test
     void aDeletedTopicWaitsForTheDirectoryThatAStoppedNodeHasKept() throws IOException {
         start(Map.of());

@@ -2,6 +2,7 @@ package io.rowlock.broker.cluster.rules;
 
 import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.image.PartitionInfo;
+import io.rowlock.broker.cluster.store.MovedReplica;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -78,16 +79,35 @@ public final class MetadataTransaction {
             Map<PartitionId, StoredPartition> partitions,
             BiFunction<PartitionId, StoredPartition, StoredPartition> rule) {
         Map<PartitionId, StoredPartition> changed = new LinkedHashMap<>();
+        List<MovedReplica> moved = new ArrayList<>();
         partitions.forEach((id, partition) -> {
             StoredPartition next = rule.apply(id, partition);
             if (!next.equals(partition)) {
                 changed.put(id, next);
+                addMoved(moved, id, partition.info(), next.info());
             }
         });
         if (!changed.isEmpty()) {
             add(new MetadataChange.PartitionsChanged(changed));
         }
+        if (!moved.isEmpty()) {
+            // A running node sees the change, and needs no entry.
+            Nodes nodes = reader.nodes();
+            moved.removeIf(each -> nodes.isActive(each.nodeId()));
+            MovedReplica.add(entries, moved);
+        }
         return changed.size();
+    }
+
+    /** Only a partition that keeps a leader can spare a replica. A recovery also changes replicas, but has no leader. */
+    private static void addMoved(List<MovedReplica> moved, PartitionId id, PartitionInfo before, PartitionInfo after) {
+        if (before.leader() != PartitionInfo.NO_LEADER && after.leader() != PartitionInfo.NO_LEADER) {
+            for (int node : before.replicas()) {
+                if (!after.replicas().contains(node)) {
+                    moved.add(new MovedReplica(node, id));
+                }
+            }
+        }
     }
 
     MetadataReader.Cluster cluster() {

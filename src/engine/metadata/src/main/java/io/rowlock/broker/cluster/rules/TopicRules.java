@@ -13,6 +13,7 @@ import io.rowlock.broker.cluster.store.DeleteTopicResult;
 import io.rowlock.broker.cluster.store.NewPartitions;
 import io.rowlock.broker.cluster.store.NewTopic;
 import io.rowlock.broker.cluster.undo.DeletedName;
+import io.rowlock.broker.cluster.undo.DeletedTopicIds;
 import io.rowlock.broker.cluster.undo.PendingDeletion;
 import io.rowlock.broker.cluster.undo.TopicRestore;
 import io.rowlock.broker.cluster.undo.TopicStart;
@@ -151,11 +152,11 @@ final class TopicRules {
             tx.add(new TopicsDeleted(Set.copyOf(existing)));
         }
         if (!names.isEmpty()) {
-            DeletedName.store(
-                    tx.entries(),
-                    names.stream()
-                            .filter(each -> existing.contains(each.formerId()))
-                            .toList());
+            List<DeletedName> deleted = names.stream()
+                    .filter(each -> existing.contains(each.formerId()))
+                    .toList();
+            DeletedName.store(tx.entries(), deleted);
+            DeletedTopicIds.add(tx.entries(), deleted);
         }
         List<DeleteTopicResult> results = new ArrayList<>(topicIds.size());
         for (UUID id : topicIds) {

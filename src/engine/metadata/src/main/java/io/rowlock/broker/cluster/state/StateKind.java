@@ -31,7 +31,7 @@ import java.util.Map;
 public enum StateKind {
     PLAIN_TOPICS(
             "records",
-            Map.of("unclean-partition", NOT_RESTORED, "offset-gap", NOT_RESTORED),
+            Map.of("unclean-partition", NOT_RESTORED, "offset-gap", NOT_RESTORED, "deleted-topic", NOT_RESTORED, "moved-replica", NOT_RESTORED),
             conditional(
                     "Records that the deletion could not upload are lost. `rowlock doctor` lists their offsets.",
                     RESTORED_TOPIC),

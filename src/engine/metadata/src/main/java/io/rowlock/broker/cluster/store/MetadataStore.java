@@ -91,7 +91,7 @@ public interface MetadataStore {
     /** Deletes topics with their partitions and configuration; one result per id, in the same order. */
     CompletionStage<List<DeleteTopicResult>> deleteTopics(List<UUID> topicIds);
 
-    /** Also stores the names of those that it deletes, in the same transaction. */
+    /** Also stores the names and ids of those that it deletes, in the same transaction. */
     CompletionStage<List<DeleteTopicResult>> deleteTopics(List<UUID> topicIds, List<DeletedName> names);
 
     /**

@@ -1,9 +1,12 @@
 package io.rowlock.broker.partition.storage;
 
 import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.image.PartitionInfo;
 import io.rowlock.broker.cluster.image.PartitionSummaries;
 import io.rowlock.broker.cluster.image.TopicInfo;
+import io.rowlock.broker.cluster.store.MovedReplica;
+import io.rowlock.broker.cluster.undo.DeletedTopicIds;
 import io.rowlock.log.directory.LogDirectory;
 import io.rowlock.log.directory.MissingLog;
 import java.io.IOException;
@@ -62,12 +65,13 @@ public final class DirectoryWarnings {
                 + " back. Then run rowlock cluster elect-unclean. If the elected replica is empty, new records reuse the lost offsets.";
     }
 
-    /** Describes the directories that this node does not serve. They may hold the only copy, as after a restore of PostgreSQL. */
+    /** Describes the directories that this node neither serves nor removes. They may hold the only copy, as after a restore of PostgreSQL. */
     static List<String> strays(LogDirectory directory, MetadataImage image, int nodeId) throws IOException {
         Map<String, List<String>> byReason = new TreeMap<>();
         directory.partitions().forEach((partition, topicId) -> {
             String reason = reason(image.topic(topicId), partition.partition(), nodeId);
-            if (reason != null) {
+            MovedReplica replica = new MovedReplica(nodeId, new PartitionId(topicId, partition.partition()));
+            if (reason != null && !DeletedTopicIds.contains(image, topicId) && !replica.isObsolete(image)) {
                 byReason.computeIfAbsent(reason, any -> new ArrayList<>()).add(partition.directoryName());
             }
         });
