@@ -225,6 +225,20 @@ class TopicCommandTest extends OnOneNode {
     }
 
     @Test
+    void aCompactedTopicWithRecordsGrowsOnlyIfASettingNamesIt() {
+        run("topic create keyed -c cleanup.policy=compact");
+        run("topic alter keyed -p 2 --yes");
+        command().input("{\"key\":\"k\",\"value\":1}").run("produce keyed --from-json");
+
+        assertThat(fail(1, "topic alter keyed -p 3 --yes")).contains("added.partitions.compacted.topics=keyed");
+
+        run("cluster config -c added.partitions.compacted.topics=keyed");
+        run("topic alter keyed -p 3 --yes");
+        run("cluster config --delete-config added.partitions.compacted.topics");
+        assertThat(fail(1, "topic alter keyed -p 3 --yes")).contains("already has 3");
+    }
+
+    @Test
     void countsTheRecordsThatASettingDeletesAndNeedsAConfirmation() {
         run("topic create aged -c retention.ms=-1");
         command()

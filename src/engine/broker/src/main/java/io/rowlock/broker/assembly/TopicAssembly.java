@@ -8,6 +8,7 @@ import io.rowlock.broker.api.metadata.DescribeTopicPartitionsHandler;
 import io.rowlock.broker.api.metadata.MetadataHandler;
 import io.rowlock.broker.api.topics.AutoTopicCreation;
 import io.rowlock.broker.api.topics.AwaitedRestores;
+import io.rowlock.broker.api.topics.CompactedTopicGuard;
 import io.rowlock.broker.api.topics.CreatePartitionsHandler;
 import io.rowlock.broker.api.topics.CreateTopicsHandler;
 import io.rowlock.broker.api.topics.DeleteTopicsHandler;
@@ -71,7 +72,8 @@ public final class TopicAssembly implements FeatureAssembly {
                 ApiKey.CREATE_PARTITIONS,
                 TopicAuthorization.createPartitions(),
                 AdminChanges::createPartitions,
-                new CreatePartitionsHandler(adder));
+                new CreatePartitionsHandler(
+                        adder, new CompactedTopicGuard(image, node.settings(), node.peers())::guarded));
         apis.serveAudited(
                 ApiKey.DELETE_TOPICS,
                 TopicAuthorization.deleteTopics(image),

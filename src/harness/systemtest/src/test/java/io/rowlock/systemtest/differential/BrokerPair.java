@@ -109,6 +109,8 @@ final class BrokerPair implements AutoCloseable {
         settings.put("rowlock.log.durability", "async");
         // The sequences re-create topics, and compare their offsets with Kafka's.
         settings.put("rowlock.broker.recreated.topics.continue.offsets", "false");
+        // They also add partitions to compacted topics, which Kafka allows.
+        settings.put("rowlock.broker.added.partitions.compacted.topics", "*");
         return TestServers.node("differential-rowlock", settings);
     }
 

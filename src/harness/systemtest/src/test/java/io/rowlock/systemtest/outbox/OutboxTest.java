@@ -39,6 +39,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.Uuid;
@@ -46,6 +48,7 @@ import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.acl.AclPermissionType;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.record.internal.DefaultRecordBatch;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.kafka.common.resource.PatternType;
@@ -308,6 +311,12 @@ class OutboxTest {
                 "SELECT reason FROM rowlock.v_outbox_parked", "INVALID", "TOO_LARGE", "UNKNOWN_PARTITION", "INVALID");
         assertThat(values("strict")).containsExactly("first", "last");
         try (Admin admin = Clients.admin(broker::bootstrapServers)) {
+            // The topic is compacted.
+            AlterConfigOp allow = new AlterConfigOp(
+                    new ConfigEntry("added.partitions.compacted.topics", "strict"), AlterConfigOp.OpType.SET);
+            Clients.done(admin.incrementalAlterConfigs(
+                            Map.of(new ConfigResource(ConfigResource.Type.BROKER, ""), List.of(allow)))
+                    .all());
             Clients.done(admin.createPartitions(Map.of("strict", NewPartitions.increaseTo(2)))
                     .all());
         }

@@ -11,21 +11,29 @@ import io.rowlock.protocol.message.CreatePartitionsRequest.CreatePartitionsTopic
 import io.rowlock.protocol.message.CreatePartitionsResponse;
 import io.rowlock.protocol.message.CreatePartitionsResponse.CreatePartitionsTopicResult;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** CreatePartitions, versions 0 to 3. Reports success when this node serves its replicas of the new partitions. */
 public final class CreatePartitionsHandler implements ApiHandler<CreatePartitionsRequest, CreatePartitionsResponse> {
 
     private final PartitionAdder adder;
+    private final Function<Collection<String>, CompletionStage<Set<String>>> guard;
 
-    public CreatePartitionsHandler(PartitionAdder adder) {
+    /** @param guard see {@link CompactedTopicGuard#guarded} */
+    public CreatePartitionsHandler(
+            PartitionAdder adder, Function<Collection<String>, CompletionStage<Set<String>>> guard) {
         this.adder = adder;
+        this.guard = guard;
     }
 
     @Override
@@ -56,12 +64,16 @@ public final class CreatePartitionsHandler implements ApiHandler<CreatePartition
                 rejections.put(requested.name(), rejection);
             }
         });
-        if (request.validateOnly() || rejections.size() == requestedTopics.size()) {
+        if (rejections.size() == requestedTopics.size()) {
             reply.accept(response(requestedTopics.keySet(), rejections));
             return;
         }
+        List<String> planned = requestedTopics.keySet().stream()
+                .filter(name -> !rejections.containsKey(name))
+                .toList();
         Stages.limit(
-                        adder.add(decisions)
+                        Stages.call(() -> guard.apply(planned))
+                                .thenCompose(guarded -> addExcept(guarded, decisions, request.validateOnly()))
                                 .handle((rejected, failure) ->
                                         failure == null ? rejected : all(decisions, StoreErrors.toRejection(failure))),
                         context.scheduler(),
@@ -71,6 +83,27 @@ public final class CreatePartitionsHandler implements ApiHandler<CreatePartition
                     rejected.forEach(rejections::putIfAbsent);
                     reply.accept(response(requestedTopics.keySet(), rejections));
                 });
+    }
+
+    private CompletionStage<Map<String, Reject>> addExcept(
+            Set<String> guarded, Map<CreatePartitionsTopic, PartitionsDecision> decisions, boolean validateOnly) {
+        Map<String, Reject> rejections = new HashMap<>();
+        guarded.forEach(name -> rejections.put(name, movesKeys(name)));
+        if (validateOnly) {
+            return CompletableFuture.completedFuture(rejections);
+        }
+        Map<CreatePartitionsTopic, PartitionsDecision> checked = new LinkedHashMap<>(decisions);
+        checked.replaceAll(
+                (requested, decision) -> guarded.contains(requested.name()) ? movesKeys(requested.name()) : decision);
+        return adder.add(checked);
+    }
+
+    private static Reject movesKeys(String topic) {
+        return new Reject(
+                ErrorCode.POLICY_VIOLATION,
+                "The topic " + topic + " is compacted, and may have records. More partitions would move its keys, so new"
+                        + " values and tombstones would miss the old values. Copy it to a larger topic. To add them anyway,"
+                        + " first run: rowlock cluster config --config added.partitions.compacted.topics=" + topic);
     }
 
     private static Reject timedOut(int timeoutMs) {

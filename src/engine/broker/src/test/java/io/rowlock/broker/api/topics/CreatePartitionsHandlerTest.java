@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -30,14 +31,16 @@ class CreatePartitionsHandlerTest {
     private final TestCluster cluster = new TestCluster();
     private LongFunction<CompletionStage<Void>> awaitServed = cluster.metadata::awaitVersion;
     private @Nullable String shortage;
-    private final CreatePartitionsHandler handler = new CreatePartitionsHandler(new PartitionAdder(
-            cluster.store,
-            cluster::image,
-            (version, topics) -> awaitServed.apply(version),
-            cluster.time,
-            cluster.random,
-            () -> shortage,
-            () -> BrokerSettings.DEFAULTS));
+    private final CreatePartitionsHandler handler = new CreatePartitionsHandler(
+            new PartitionAdder(
+                    cluster.store,
+                    cluster::image,
+                    (version, topics) -> awaitServed.apply(version),
+                    cluster.time,
+                    cluster.random,
+                    () -> shortage,
+                    () -> BrokerSettings.DEFAULTS),
+            names -> CompletableFuture.completedFuture(Set.of()));
 
     private static CreatePartitionsTopic wish(String topic, int count) {
         return new CreatePartitionsTopic().setName(topic).setCount(count).setAssignments(null);

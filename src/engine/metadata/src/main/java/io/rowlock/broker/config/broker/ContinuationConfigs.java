@@ -4,14 +4,20 @@ import io.rowlock.broker.config.definition.Setting;
 import io.rowlock.broker.config.definition.SettingType;
 import io.rowlock.broker.config.definition.ValueRule;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
-/** The broker settings that decide where consumers continue after a change of their topic. Kafka does not have them. Both can change at run time. */
+/** The broker settings that guard consumers and records when a topic grows or is deleted. Kafka does not have them. All can change at run time. */
 public final class ContinuationConfigs {
 
     public static final Setting ADDED_PARTITIONS = Setting.named(
                     "added.partitions.initialize.offsets", SettingType.BOOLEAN, "true")
             .documented(
                     "Whether each group with offsets in a topic gets the first offset of an added partition. Otherwise it starts there as auto.offset.reset says.");
+    public static final Setting COMPACTED_GROWTH = Setting.named(
+                    "added.partitions.compacted.topics", SettingType.LIST, "")
+            .validatedBy(ContinuationConfigs::topicListViolation)
+            .documented(
+                    "The compacted topics that may get more partitions although they have records, or * for all. Their keys move, and old values stay in the former partitions.");
     public static final Setting RECREATED_TOPICS = Setting.named(
                     "recreated.topics.continue.offsets", SettingType.BOOLEAN, "true")
             .documented(
@@ -21,9 +27,18 @@ public final class ContinuationConfigs {
             .documented(
                     "How long a running consumer may leave a partition's next record uncommitted before rowlock doctor lists it. 0 turns the check off.");
 
-    static final List<Setting> ALL = List.of(ADDED_PARTITIONS, RECREATED_TOPICS, STALL_TIMEOUT);
+    static final List<Setting> ALL = List.of(ADDED_PARTITIONS, COMPACTED_GROWTH, RECREATED_TOPICS, STALL_TIMEOUT);
 
     private ContinuationConfigs() {}
+
+    private static @Nullable String topicListViolation(String value) {
+        return value.matches("\\*|[A-Za-z0-9._,-]*") ? null : "topic names, separated by commas, or *";
+    }
+
+    /** Whether the value of a setting that lists topics includes this one. */
+    public static boolean lists(String value, String topic) {
+        return value.equals("*") || List.of(value.split(",", -1)).contains(topic);
+    }
 
     public static boolean contains(String name) {
         return ALL.stream().anyMatch(setting -> setting.name().equals(name));
