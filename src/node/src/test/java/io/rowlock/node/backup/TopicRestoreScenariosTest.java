@@ -264,7 +264,33 @@ class TopicRestoreScenariosTest {
     }
 
     @Test
-    void aDeletionDuringAnOutageOfTheBucketReportsWhatItLoses() {
+    void aDeletionDuringAnOutageOfTheBucketWaitsForTheUpload() {
+        site.bucket.retention = Duration.ofHours(1);
+        site.restart();
+        site.advance(20);
+        site.bucket.setFailures(site.node, 1_000);
+        site.produce(ORDERS, null, record("b"));
+        assertThat(topics.delete(ORDERS)).isNotEqualTo(ErrorCode.NONE);
+        site.advance(30);
+        assertThat(site.image().topic(ORDERS)).isNotNull();
+
+        site.bucket.setFailures(site.node, 0);
+        for (int second = 0; second < 120 && site.image().topic(ORDERS) != null; second++) {
+            site.advance(1);
+        }
+
+        assertThat(site.image().topic(ORDERS)).isNull();
+        assertThat(topics.restore(request()).warnings()).noneMatch(each -> each.contains("backup lacks"));
+        assertThat(site.read(ORDERS)).containsExactly("a=", "b=");
+    }
+
+    @Test
+    void aForcedDeletionDuringAnOutageOfTheBucketReportsWhatItLoses() {
+        Wait.result(site.store()
+                .alterConfigs(List.of(new ConfigChange(
+                        new ConfigResource.AllNodes(),
+                        (configs, overrides) ->
+                                new ConfigChange.Decision.Replace(Map.of("delete.topic.force", ORDERS))))));
         site.advance(20);
         site.bucket.setFailures(site.node, 1_000);
         site.produce(ORDERS, null, record("b"));

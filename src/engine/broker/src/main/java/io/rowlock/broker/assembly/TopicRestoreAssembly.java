@@ -50,7 +50,8 @@ public final class TopicRestoreAssembly implements FeatureAssembly {
 
     private static TopicDeletions deletions(
             BrokerContext node, BackupAssembly.Parts bucket, DeletionAssembly lastStep) {
-        return new TopicDeletions(bucket.bucket(), bucket.manifests(), node.access(), node.peers(), lastStep::delete);
+        return new TopicDeletions(
+                bucket.bucket(), bucket.manifests(), node.access(), node.peers(), node.settings(), lastStep::delete);
     }
 
     /** How this node deletes topics. */

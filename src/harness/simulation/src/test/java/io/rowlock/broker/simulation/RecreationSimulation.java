@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 
 /**
  * A topic with a position in an attached database is deleted under load and re-created, again and again. No acknowledged record may have
- * an offset that an earlier topic has acknowledged, unless a loss says so. Half of the seeds have a bucket.
+ * an offset that an earlier topic has acknowledged. Half of the seeds have a bucket.
  */
 public final class RecreationSimulation extends SeededSimulation {
 
@@ -50,6 +50,7 @@ public final class RecreationSimulation extends SeededSimulation {
                         .filter(kind -> !LOSSY.contains(kind.name()) && choice.chance(400))
                         .toList());
         cluster.createTopic(1);
+        RestoringOperator.forceDeletions(world);
         cluster.nodes.forEach(SimNode::start);
         Operator operator = new Operator(cluster);
         operator.advance(3, true);

@@ -8,6 +8,8 @@ import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.cluster.loss.Loss;
 import io.rowlock.broker.cluster.loss.RestoredTopic;
+import io.rowlock.broker.cluster.store.ConfigChange;
+import io.rowlock.broker.cluster.store.ConfigResource;
 import io.rowlock.broker.cluster.store.NewTopic;
 import io.rowlock.broker.cluster.undo.PendingDeletion;
 import io.rowlock.broker.cluster.undo.TopicRestore;
@@ -85,6 +87,14 @@ final class RestoringOperator {
         this.configs = BackupScenarios.with(configs, "min.insync.replicas", "2");
         this.producer = new SimClient(world, "producer", 3, cluster.topic);
         this.admin = new SimClient(world, "operator", 3, cluster.topic);
+    }
+
+    /** Lets deletions give up their last upload. They would otherwise wait for as long as a partition has no leader. */
+    static void forceDeletions(SimWorld world) {
+        Wait.result(world.store.alterConfigs(List.of(new ConfigChange(
+                new ConfigResource.AllNodes(),
+                (current, overrides) -> new ConfigChange.Decision.Replace(
+                        BackupScenarios.with(current, "delete.topic.force", "*"))))));
     }
 
     void step() {

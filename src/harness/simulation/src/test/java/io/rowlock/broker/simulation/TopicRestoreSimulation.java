@@ -31,6 +31,7 @@ public final class TopicRestoreSimulation extends SeededSimulation {
         RestoringOperator operator =
                 new RestoringOperator(cluster, bucket, choice.chance(500) ? BackupSimulation.TIERED : Map.of());
         cluster.createTopic(1);
+        RestoringOperator.forceDeletions(world);
         cluster.nodes.forEach(SimNode::start);
         advance(operator, world, 3);
         faults.begin();

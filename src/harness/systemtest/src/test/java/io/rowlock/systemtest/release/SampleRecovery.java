@@ -61,6 +61,8 @@ final class SampleRecovery {
                         .get();
             }
             // The open transaction makes the deletion store a loss.
+            SampleData.set(
+                    admin, new ConfigResource(ConfigResource.Type.BROKER, ""), "delete.topic.force", DELETED.topic());
             producer.beginTransaction();
             producer.send(SampleData.record(DELETED, "unsaved")).get();
             producer.send(SampleData.record(ERASED, "aborted")).get();

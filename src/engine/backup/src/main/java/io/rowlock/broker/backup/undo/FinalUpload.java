@@ -21,6 +21,7 @@ import io.rowlock.protocol.message.BackupPartitionsResponse.UploadedPartition;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -28,7 +29,9 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Uploads the last records of topics with a {@link PendingDeletion}, and writes their objects. For one run. */
 final class FinalUpload {
@@ -47,6 +50,7 @@ final class FinalUpload {
     private final long published;
 
     private final List<TopicInfo> topics;
+    private final Predicate<String> isForced;
     private final Map<PartitionId, UploadedPartition> offers = new ConcurrentHashMap<>();
 
     /** By topic id, what its written object lacks. */
@@ -55,7 +59,16 @@ final class FinalUpload {
     private volatile String problem = "it has not responded in time";
     private volatile boolean uploading = true;
 
-    FinalUpload(BucketContext node, PeerRequests peers, Manifest base, List<TopicInfo> topics) {
+    /**
+     * @param losses what it could not save of the topics that may be deleted
+     * @param waiting by topic id, why each of the others must stay
+     */
+    record Result(List<Loss> losses, Map<UUID, String> waiting) {}
+
+    /** @param isForced whether the topic of that name may be deleted without its last records */
+    FinalUpload(
+            BucketContext node, PeerRequests peers, Manifest base, List<TopicInfo> topics, Predicate<String> isForced) {
+        this.isForced = isForced;
         this.node = node;
         this.peers = peers;
         this.base = base;
@@ -63,17 +76,46 @@ final class FinalUpload {
         this.topics = topics;
     }
 
-    /** Returns what it could not save. It never fails, because a broken bucket must not prevent a deletion. */
-    CompletionStage<List<Loss>> run() {
+    /** Never fails, because a broken bucket must not prevent a forced deletion. */
+    CompletionStage<Result> run() {
         CompletableFuture<Void> settled = new CompletableFuture<>();
         node.image().nodes().forEach(each -> poll(each.id(), settled));
         CompletionStage<?> saved = Stages.atMost(settled, UPLOAD_LIMIT, node.scheduler())
                 .thenCompose(over -> {
                     uploading = false;
-                    return Stages.forEach(topics, topic -> write(topic, 3));
+                    List<TopicInfo> ready = topics.stream()
+                            .filter(topic -> isForced.test(topic.name())
+                                    || partitions(topic).allMatch(this::isSettled))
+                            .toList();
+                    return Stages.forEach(ready, topic -> write(topic, 3));
                 });
         return Stages.atMost(saved.toCompletableFuture(), LIMIT, node.scheduler())
-                .thenApply(over -> topics.stream().flatMap(this::lossOf).toList());
+                .thenApply(over -> result());
+    }
+
+    private Result result() {
+        List<Loss> losses = new ArrayList<>();
+        Map<UUID, String> waiting = new HashMap<>();
+        for (TopicInfo topic : topics) {
+            if (isForced.test(topic.name()) || written.containsKey(topic.id())) {
+                lossOf(topic).forEach(losses::add);
+            } else {
+                waiting.put(
+                        topic.id(),
+                        partitions(topic)
+                                .filter(id -> !isSettled(id))
+                                .findFirst()
+                                .map(id -> "partition " + id.index() + " (" + obstacle(offers.get(id)) + ")")
+                                .orElse("the bucket fails (" + problem + ")"));
+            }
+        }
+        return new Result(losses, waiting);
+    }
+
+    private static String obstacle(@Nullable UploadedPartition offer) {
+        return offer == null
+                ? "no leader has reported it"
+                : Objects.requireNonNullElse(offer.problem(), "an open transaction or a slow upload");
     }
 
     /** Each node has its own loop, so that a hung one does not keep the others from reporting. */
@@ -142,11 +184,7 @@ final class FinalUpload {
                         .forEach(gap -> unsaved.add("partition " + id.index() + " in a gap (" + gap + ")"));
             }
             if (offer == null || !offer.settled()) {
-                unsaved.add(from(id, index) + " ("
-                        + (offer == null
-                                ? "no leader has reported it"
-                                : Objects.requireNonNullElse(offer.problem(), "an open transaction or a slow upload"))
-                        + ")");
+                unsaved.add(from(id, index) + " (" + obstacle(offer) + ")");
             }
         }
         long since = Objects.requireNonNull(PendingDeletion.of(topic.configs())).sinceMillis();

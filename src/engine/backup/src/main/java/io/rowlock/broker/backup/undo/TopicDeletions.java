@@ -9,15 +9,24 @@ import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.cluster.loss.Loss;
 import io.rowlock.broker.cluster.store.DeleteTopicResult;
 import io.rowlock.broker.cluster.undo.PendingDeletion;
+import io.rowlock.broker.config.BrokerSettings;
+import io.rowlock.broker.config.broker.ContinuationConfigs;
+import io.rowlock.broker.config.topic.DeletionProtection;
 import io.rowlock.broker.config.topic.TieringConfigs;
 import io.rowlock.broker.peer.PeerRequests;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Deletes topics so that they can be restored: it stops their writes, and waits for a {@link FinalUpload}. Thread-safe and non-blocking. */
@@ -30,6 +39,7 @@ public final class TopicDeletions {
     private final MetadataAccess metadata;
     private final PeerRequests peers;
     private final Function<List<UUID>, CompletionStage<List<DeleteTopicResult>>> lastStep;
+    private final Supplier<BrokerSettings> settings;
 
     /** @param lastStep deletes topics from the metadata */
     public TopicDeletions(
@@ -37,7 +47,9 @@ public final class TopicDeletions {
             ManifestCache manifests,
             MetadataAccess metadata,
             PeerRequests peers,
+            Supplier<BrokerSettings> settings,
             Function<List<UUID>, CompletionStage<List<DeleteTopicResult>>> lastStep) {
+        this.settings = settings;
         this.lastStep = lastStep;
         this.node = node;
         this.manifests = manifests;
@@ -81,18 +93,51 @@ public final class TopicDeletions {
 
     private CompletionStage<List<DeleteTopicResult>> finish(List<UUID> ids) {
         return metadata.catchUp()
-                .thenCompose(current -> new FinalUpload(
-                                node,
-                                peers,
-                                manifests.last(),
-                                find(ids)
-                                        .filter(topic -> PendingDeletion.isRestorable(topic.configs()))
-                                        .toList())
-                        .run())
-                .thenCompose(losses -> losses.isEmpty()
-                        ? CompletableFuture.<Void>completedFuture(null)
-                        : metadata.updateEntries(entries -> Loss.report(entries, losses)))
-                .thenCompose(reported -> lastStep.apply(ids));
+                .thenCompose(current -> {
+                    String forced = settings.get().layers().value(ContinuationConfigs.FORCED_DELETIONS);
+                    List<TopicInfo> marked = find(ids)
+                            .filter(topic -> PendingDeletion.isRestorable(topic.configs()))
+                            .toList();
+                    return new FinalUpload(
+                                    node,
+                                    peers,
+                                    manifests.last(),
+                                    marked,
+                                    name -> ContinuationConfigs.lists(forced, name))
+                            .run();
+                })
+                .thenCompose(upload -> report(upload.losses()).thenCompose(done -> deleteExcept(upload.waiting(), ids)));
+    }
+
+    private CompletionStage<Void> report(List<Loss> losses) {
+        return losses.isEmpty()
+                ? CompletableFuture.completedFuture(null)
+                : metadata.updateEntries(entries -> Loss.report(entries, losses));
+    }
+
+    /**
+     * A waiting topic keeps its mark, so {@link #finishAbandoned} tries again. If it accepted records again, another node could
+     * finish its own upload and delete them. The last step ends the deletion of a topic that has become protected.
+     */
+    private CompletionStage<List<DeleteTopicResult>> deleteExcept(Map<UUID, String> waiting, List<UUID> ids) {
+        Set<UUID> staying = find(ids)
+                .filter(topic -> waiting.containsKey(topic.id()) && !DeletionProtection.isOn(topic.configs()))
+                .map(TopicInfo::id)
+                .collect(Collectors.toSet());
+        List<UUID> others = ids.stream().filter(id -> !staying.contains(id)).toList();
+        CompletionStage<List<DeleteTopicResult>> deleted =
+                others.isEmpty() ? CompletableFuture.completedFuture(List.of()) : lastStep.apply(others);
+        return deleted.thenApply(results -> {
+            Iterator<DeleteTopicResult> next = results.iterator();
+            List<DeleteTopicResult> all = new ArrayList<>();
+            for (UUID id : ids) {
+                all.add(
+                        staying.contains(id)
+                                ? new DeleteTopicResult.AwaitsUpload(Objects.requireNonNull(waiting.get(id)))
+                                : next.next());
+            }
+            return all;
+        });
     }
 
     private Stream<TopicInfo> find(List<UUID> ids) {

@@ -72,6 +72,13 @@ public final class TopicDeleter {
                 outcomes.add(new Outcome.Deleted());
             } else if (results.get(i) instanceof DeleteTopicResult.Protected) {
                 outcomes.add(new Outcome.Rejected(DeletePlan.PROTECTED));
+            } else if (results.get(i) instanceof DeleteTopicResult.AwaitsUpload waiting) {
+                outcomes.add(new Outcome.Rejected(new Reject(
+                        ErrorCode.POLICY_VIOLATION,
+                        "The topic is not deleted yet, because its last records cannot be uploaded: " + waiting.reason()
+                                + ". It accepts no records, and is deleted once the upload succeeds. To keep it, set its"
+                                + " deletion.protection=true. To give up those records, run: rowlock cluster config"
+                                + " --config delete.topic.force=" + target.name())));
             } else if (target.id().equals(unknown.find(target.name()))) {
                 outcomes.add(new Outcome.Deleted());
             } else {

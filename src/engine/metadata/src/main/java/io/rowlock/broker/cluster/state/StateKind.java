@@ -33,7 +33,7 @@ public enum StateKind {
             "records",
             Map.of("unclean-partition", NOT_RESTORED, "offset-gap", NOT_RESTORED, "deleted-topic", NOT_RESTORED, "moved-replica", NOT_RESTORED),
             conditional(
-                    "Records that the deletion could not upload are lost. `rowlock doctor` lists their offsets.",
+                    "Records that a forced deletion could not upload are lost. `rowlock doctor` lists their offsets.",
                     RESTORED_TOPIC),
             kept(UPGRADE, REBUILD, PROMOTION, ADDED_PARTITIONS),
             reset(

@@ -11,4 +11,7 @@ public sealed interface DeleteTopicResult {
 
     /** The topic stays, because it has {@code deletion.protection}. */
     record Protected() implements DeleteTopicResult {}
+
+    /** The topic accepts no more records, and is deleted once the bucket has its last ones. No store returns this. */
+    record AwaitsUpload(String reason) implements DeleteTopicResult {}
 }

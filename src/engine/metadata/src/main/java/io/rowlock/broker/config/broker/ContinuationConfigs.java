@@ -22,12 +22,17 @@ public final class ContinuationConfigs {
                     "recreated.topics.continue.offsets", SettingType.BOOLEAN, "true")
             .documented(
                     "Whether a re-created topic continues the offsets of the deleted one, instead of starting at 0. The value at its deletion counts.");
+    public static final Setting FORCED_DELETIONS = Setting.named("delete.topic.force", SettingType.LIST, "")
+            .validatedBy(ContinuationConfigs::topicListViolation)
+            .documented(
+                    "The topics that are deleted even if their last records cannot be uploaded to the bucket, or * for all. The deletion of any other topic waits for the upload.");
     public static final Setting STALL_TIMEOUT = Setting.named("consumer.stall.timeout.ms", SettingType.LONG, "300000")
             .validatedBy(ValueRule.atLeast(0))
             .documented(
                     "How long a running consumer may leave a partition's next record uncommitted before rowlock doctor lists it. 0 turns the check off.");
 
-    static final List<Setting> ALL = List.of(ADDED_PARTITIONS, COMPACTED_GROWTH, RECREATED_TOPICS, STALL_TIMEOUT);
+    static final List<Setting> ALL =
+            List.of(ADDED_PARTITIONS, COMPACTED_GROWTH, RECREATED_TOPICS, FORCED_DELETIONS, STALL_TIMEOUT);
 
     private ContinuationConfigs() {}
 
