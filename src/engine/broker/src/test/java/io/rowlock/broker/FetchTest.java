@@ -304,8 +304,8 @@ class FetchTest extends OnOneBroker {
         client().append(again, 0, 20);
         // The new topic continues at offset 1.
         FetchRequest onward = session(full, 2)
-                .setTopics(
-                        List.of(inTopic(again, fetchAt(0, 1)).setTopic("phoenix").setTopicId(new UUID(0, 0))));
+                .setTopics(List.of(
+                        inTopic(again, fetchAt(0, 1)).setTopic("phoenix").setTopicId(new UUID(0, 0))));
         FetchResponse back = (FetchResponse) client().ask(ApiKey.FETCH, 12, onward);
         assertThat(error(only(back))).isEqualTo(ErrorCode.NONE);
         assertThat(bytes(only(back))).isPositive();

@@ -131,8 +131,8 @@ public final class Drill {
                     .forEach(link -> Links.failOver(session, link.name(), List.of(), STALL_LIMIT, reasons -> {}));
             report(ranges, took);
             if (serve) {
-                terminal.note("The node serves clients at " + address + " and the console at " + console
-                        + ". " + login.instructions() + " Press Ctrl-C to end the drill.");
+                terminal.note("The node serves clients at " + address + " and the console at " + console + ". "
+                        + login.instructions() + " Press Ctrl-C to end the drill.");
                 AdminSession.await(node.onExit(), "run the drill");
                 throw nodeExited(node);
             }

@@ -106,7 +106,9 @@ class ApplyRightsTest extends OnAFreshNode {
     @Test
     void theCallerDoesNotDeleteItsOwnUser() {
         apply(run("export --only rights"));
-        assertThat(apply(NOTHING, "--owner=default").out()).containsPattern("release +user +admin").containsPattern("delete +user +bob");
+        assertThat(apply(NOTHING, "--owner=default").out())
+                .containsPattern("release +user +admin")
+                .containsPattern("delete +user +bob");
         assertThat(run("user list")).contains("admin").doesNotContain("bob");
     }
 

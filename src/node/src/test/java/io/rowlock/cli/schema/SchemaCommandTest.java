@@ -256,7 +256,8 @@ class SchemaCommandTest extends OnOneNode {
                             .err())
                     .contains("without a subject are left out: 1");
 
-            Registry imported = new Registry(new Connection(Map.of(Connection.REGISTRY_URL, target.url()), Wait.TIMEOUT));
+            Registry imported =
+                    new Registry(new Connection(Map.of(Connection.REGISTRY_URL, target.url()), Wait.TIMEOUT));
             assertThat(imported.latestVersions("").stream().map(Registry.Version::subject))
                     .containsExactlyElementsOf(source.subjects());
             assertThat(imported.version("a", Registry.LATEST).number()).isEqualTo(CappedRegistry.VERSIONS_OF_A);

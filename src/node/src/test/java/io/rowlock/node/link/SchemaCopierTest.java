@@ -119,8 +119,8 @@ class SchemaCopierTest {
             settings.put(LinkSettingNames.REGISTRY_URL, capped.url());
 
             Wait.await("the link has read the source")
-                    .untilAsserted(() ->
-                            assertThatThrownBy(this::copy).hasMessageContaining("whose subjects cannot be read"));
+                    .untilAsserted(
+                            () -> assertThatThrownBy(this::copy).hasMessageContaining("whose subjects cannot be read"));
             assertThat(target.get(ALL)).isEqualTo("200 []");
         }
     }

@@ -80,7 +80,8 @@ final class RollCallRows {
     static void write(Sql sql, RollCall call) {
         Incarnation server = call.incarnation();
         RollCall stored = call;
-        // The registry takes changes while a full roll call waits for a node, which may be the only one that knows an id.
+        // The registry takes changes while a full roll call waits for a node, which may be the only one that knows an
+        // id.
         if (call.isOpenAndFull() && !call.waitsFor().isEmpty() && !sql.exists(IS_WAITING_FOR_ALL)) {
             SchemaIdGap.add(sql);
         }

@@ -80,7 +80,6 @@ public final class RecreationSimulation extends SeededSimulation {
         /** The acknowledged offsets of each topic, in the order of their creation. */
         private final Map<UUID, NavigableSet<Long>> acknowledged = new LinkedHashMap<>();
 
-
         Operator(SimCluster cluster) {
             this.cluster = cluster;
             this.world = cluster.world;

@@ -93,8 +93,8 @@ final class RestoringOperator {
     static void forceDeletions(SimWorld world) {
         Wait.result(world.store.alterConfigs(List.of(new ConfigChange(
                 new ConfigResource.AllNodes(),
-                (current, overrides) -> new ConfigChange.Decision.Replace(
-                        BackupScenarios.with(current, "delete.topic.force", "*"))))));
+                (current, overrides) ->
+                        new ConfigChange.Decision.Replace(BackupScenarios.with(current, "delete.topic.force", "*"))))));
     }
 
     void step() {

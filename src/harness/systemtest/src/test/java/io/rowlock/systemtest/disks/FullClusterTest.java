@@ -74,8 +74,8 @@ class FullClusterTest {
             cluster.awaitInSync("orders");
             cluster.awaitInSync("automatic");
 
-            for (String remedy :
-                    List.of("topic trim bulk --before latest --yes", "topic alter bulk --config retention.ms=1000 --yes")) {
+            for (String remedy : List.of(
+                    "topic trim bulk --before latest --yes", "topic alter bulk --config retention.ms=1000 --yes")) {
                 fillAllDisks();
                 if (remedy.contains("retention")) {
                     cluster.node(2).kill();

@@ -59,7 +59,8 @@ public final class ApplyCommand extends ClientCommand implements Callable<Intege
     @Option(
             names = "--owner",
             paramLabel = "NAME",
-            description = "Who declares these objects. Without it, the owner is default, and no user, ACL or quota is deleted.")
+            description =
+                    "Who declares these objects. Without it, the owner is default, and no user, ACL or quota is deleted.")
     @Nullable
     String givenOwner;
 
@@ -181,7 +182,8 @@ public final class ApplyCommand extends ClientCommand implements Callable<Intege
 
     /** Without an owner, the objects that the files omit may be those of another repository. */
     private void noteOmitted(RightsPlan rights, List<String> obstacles) {
-        String advice = " To delete them, pass --owner default. If other files declare them, give each set its own --owner.";
+        String advice =
+                " To delete them, pass --owner default. If other files declare them, give each set its own --owner.";
         if (!RightsPlan.deletions(rights.steps()).isEmpty()) {
             obstacles.add("The node's release would delete the users, ACLs and quotas that the files omit." + advice);
             return;

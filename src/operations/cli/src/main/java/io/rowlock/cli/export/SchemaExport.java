@@ -24,7 +24,8 @@ final class SchemaExport {
     static List<Map<String, Object>> resources(Registry registry) {
         Map<Key, SchemaSource> sources =
                 new TreeMap<>(Comparator.comparing(Key::subject).thenComparingInt(Key::version));
-        registry.allLatestVersions().forEach(each -> sources.put(new Key(each.subject(), each.number()), each.source()));
+        registry.allLatestVersions()
+                .forEach(each -> sources.put(new Key(each.subject(), each.number()), each.source()));
         Set<Key> latest = Set.copyOf(sources.keySet());
         Deque<SchemaSource> unvisited = new ArrayDeque<>(sources.values());
         while (!unvisited.isEmpty()) {

@@ -167,7 +167,8 @@ class ApiRightsTest extends OnOneNode {
                 .asText();
         writer.post(topic + "/records", request.formatted(own));
         writer.post(topic + "/records", request.formatted(own));
-        assertThat(writer.problem(409, "POST", topic + "/records", request.formatted(own).replace("'v'", "'w'")))
+        assertThat(writer.problem(
+                        409, "POST", topic + "/records", request.formatted(own).replace("'v'", "'w'")))
                 .contains("another record");
 
         assertThat(each(admin.get(topic + "/records"), "/value/text")).containsExactly("v");

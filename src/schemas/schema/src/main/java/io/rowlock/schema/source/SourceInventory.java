@@ -230,8 +230,9 @@ public final class SourceInventory {
                     + ", starting with the id " + missing.get(0) + "." + advice);
         }
         if (isCapped() && !namesVersions) {
-            return Optional.of("The source's list of " + listed.size() + " subjects may be partial, and the source has no"
-                    + " /schemas/ids/{id}/versions that would show the others." + advice);
+            return Optional.of(
+                    "The source's list of " + listed.size() + " subjects may be partial, and the source has no"
+                            + " /schemas/ids/{id}/versions that would show the others." + advice);
         }
         return probed.size() < ITEMS_MAX
                 ? Optional.empty()

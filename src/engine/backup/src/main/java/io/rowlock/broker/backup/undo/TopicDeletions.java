@@ -106,7 +106,8 @@ public final class TopicDeletions {
                                     name -> ContinuationConfigs.lists(forced, name))
                             .run();
                 })
-                .thenCompose(upload -> report(upload.losses()).thenCompose(done -> deleteExcept(upload.waiting(), ids)));
+                .thenCompose(
+                        upload -> report(upload.losses()).thenCompose(done -> deleteExcept(upload.waiting(), ids)));
     }
 
     private CompletionStage<Void> report(List<Loss> losses) {

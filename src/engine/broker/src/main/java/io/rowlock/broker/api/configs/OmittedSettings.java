@@ -88,8 +88,7 @@ final class OmittedSettings {
 
     /** Like {@link #keptOfTopic}, for the dynamic settings of one node or of all nodes. */
     static Map<String, String> keptOfBroker(Map<String, String> current) {
-        return only(
-                current, name -> OF_BROKERS.contains(name) || staysAsDefault(name, current.getOrDefault(name, "")));
+        return only(current, name -> OF_BROKERS.contains(name) || staysAsDefault(name, current.getOrDefault(name, "")));
     }
 
     /** Like {@link #keptOfTopic}, for a group. */

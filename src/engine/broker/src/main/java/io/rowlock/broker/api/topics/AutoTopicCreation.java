@@ -163,7 +163,8 @@ public final class AutoTopicCreation implements TopicService {
                                 .setValue(each.getValue()))
                         .toList());
         TopicDecision decision = planner.plan(topic);
-        if (decision instanceof Create create && create.topic().replicas().get(0).size() < former.replicationFactor()) {
+        if (decision instanceof Create create
+                && create.topic().replicas().get(0).size() < former.replicationFactor()) {
             // Fails if the cluster has shrunk, and then the default applies.
             TopicDecision asBefore = planner.plan(topic.setReplicationFactor((short) former.replicationFactor()));
             return asBefore instanceof Create ? asBefore : decision;

@@ -26,7 +26,8 @@ import java.util.stream.Stream;
  * Finds the compacted topics that must not get more partitions. Their keys would move, and neither a new value nor a tombstone would
  * replace the old value in its former partition. Thread-safe and non-blocking.
  */
-public record CompactedTopicGuard(Supplier<MetadataImage> image, Supplier<BrokerSettings> settings, PeerRequests peers) {
+public record CompactedTopicGuard(
+        Supplier<MetadataImage> image, Supplier<BrokerSettings> settings, PeerRequests peers) {
 
     private static final System.Logger LOG = System.getLogger(CompactedTopicGuard.class.getName());
     private static final Duration LIMIT = Duration.ofSeconds(4);
@@ -49,12 +50,15 @@ public record CompactedTopicGuard(Supplier<MetadataImage> image, Supplier<Broker
         BrokerSettings broker = settings.get();
         return TopicSettings.resolve(topic.configs(), broker).cleanupCompact()
                 && !topic.name().endsWith(CHANGELOG_SUFFIX)
-                && !ContinuationConfigs.lists(broker.layers().value(ContinuationConfigs.COMPACTED_GROWTH), topic.name());
+                && !ContinuationConfigs.lists(
+                        broker.layers().value(ContinuationConfigs.COMPACTED_GROWTH), topic.name());
     }
 
     private CompletionStage<List<String>> nameIfUsed(TopicInfo topic) {
-        List<Integer> leaders =
-                topic.partitions().stream().map(PartitionInfo::leader).distinct().toList();
+        List<Integer> leaders = topic.partitions().stream()
+                .map(PartitionInfo::leader)
+                .distinct()
+                .toList();
         CompletionStage<List<Boolean>> responses = Stages.forEach(leaders, leader -> mayHaveRecords(leader, topic));
         return responses.thenApply(used -> used.contains(true) ? List.of(topic.name()) : List.<String>of());
     }

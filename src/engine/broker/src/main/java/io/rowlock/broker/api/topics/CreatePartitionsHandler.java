@@ -101,7 +101,8 @@ public final class CreatePartitionsHandler implements ApiHandler<CreatePartition
     private static Reject movesKeys(String topic) {
         return new Reject(
                 ErrorCode.POLICY_VIOLATION,
-                "The topic " + topic + " is compacted, and may have records. More partitions would move its keys, so new"
+                "The topic " + topic
+                        + " is compacted, and may have records. More partitions would move its keys, so new"
                         + " values and tombstones would miss the old values. Copy it to a larger topic. To add them anyway,"
                         + " first run: rowlock cluster config --config added.partitions.compacted.topics=" + topic);
     }

@@ -456,7 +456,9 @@ class AlterConfigsTest {
     void alterConfigsKeepsAnOmittedSettingThatGuardsRecords(
             String ofTopic, String ofBroker, String value, boolean kept) {
         create(Map.of(ofTopic, value));
-        assertThat(change(resource(BROKER, "", op(SET, ofBroker, value)), resource(BROKER, "1", op(SET, ofBroker, value))))
+        assertThat(change(
+                        resource(BROKER, "", op(SET, ofBroker, value)),
+                        resource(BROKER, "1", op(SET, ofBroker, value))))
                 .containsExactly("NONE", "NONE");
 
         replaceAll("max.message.bytes", "5000");

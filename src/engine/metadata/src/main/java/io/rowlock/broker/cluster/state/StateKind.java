@@ -31,7 +31,15 @@ import java.util.Map;
 public enum StateKind {
     PLAIN_TOPICS(
             "records",
-            Map.of("unclean-partition", NOT_RESTORED, "offset-gap", NOT_RESTORED, "deleted-topic", NOT_RESTORED, "moved-replica", NOT_RESTORED),
+            Map.of(
+                    "unclean-partition",
+                    NOT_RESTORED,
+                    "offset-gap",
+                    NOT_RESTORED,
+                    "deleted-topic",
+                    NOT_RESTORED,
+                    "moved-replica",
+                    NOT_RESTORED),
             conditional(
                     "Records that a forced deletion could not upload are lost. `rowlock doctor` lists their offsets.",
                     RESTORED_TOPIC),
@@ -196,7 +204,9 @@ public enum StateKind {
                     PROMOTION,
                     FAILOVER,
                     FAILBACK),
-            reset("The new topic has those of its creation, or the former ones if it is auto-created.", RECREATED_TOPIC)),
+            reset(
+                    "The new topic has those of its creation, or the former ones if it is auto-created.",
+                    RECREATED_TOPIC)),
     DELETION_PROTECTION(
             "deletion protection",
             Map.of(),

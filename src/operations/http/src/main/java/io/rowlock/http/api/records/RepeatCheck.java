@@ -94,7 +94,7 @@ record RepeatCheck(Call call, boolean encodesKeys, boolean encodesValues) {
                 null,
                 AdminErrors.failure(
                         ErrorCode.DUPLICATE_SEQUENCE_NUMBER,
-                        "This sequence has already written another record, at offset " + offset + " of "
-                                + topic + "-" + partition + ". Send new records with a higher sequence."));
+                        "This sequence has already written another record, at offset " + offset + " of " + topic + "-"
+                                + partition + ". Send new records with a higher sequence."));
     }
 }
