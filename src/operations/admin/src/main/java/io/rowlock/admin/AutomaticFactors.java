@@ -5,6 +5,7 @@ import io.rowlock.planner.Assignment;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -15,6 +16,18 @@ public final class AutomaticFactors {
     private static final String LOWEST_FACTOR = "lowest.replication.factor";
 
     private AutomaticFactors() {}
+
+    /** Returns the topics whose replication factor follows the number of nodes. */
+    public static Set<String> among(AdminSession session, List<String> topics) {
+        Set<String> automatic = new HashSet<>();
+        TopicDefinitions.readSettings(session, topics, false, List.of(LOWEST_FACTOR), (topic, settings) -> {
+            if (settings.values().stream()
+                    .anyMatch(each -> each.name().equals(LOWEST_FACTOR) && each.value() != null)) {
+                automatic.add(topic);
+            }
+        });
+        return automatic;
+    }
 
     /**
      * Drops the replicas of leaving nodes that no remaining node could take, even one that is down. Other topics stay as they are.

@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
 
 /** Reads the settings and replication factors of many topics with few requests. */
 public final class TopicDefinitions {
@@ -34,6 +35,16 @@ public final class TopicDefinitions {
             List<String> topics,
             boolean withSynonyms,
             BiConsumer<String, Map<String, DescribeConfigsResourceResult>> reader) {
+        readSettings(session, topics, withSynonyms, null, reader);
+    }
+
+    /** @param keys null for all settings */
+    public static void readSettings(
+            AdminSession session,
+            List<String> topics,
+            boolean withSynonyms,
+            @Nullable List<String> keys,
+            BiConsumer<String, Map<String, DescribeConfigsResourceResult>> reader) {
         for (int from = 0; from < topics.size(); from += TOPICS_PER_REQUEST) {
             DescribeConfigsRequest request = new DescribeConfigsRequest()
                     .setIncludeSynonyms(withSynonyms)
@@ -41,7 +52,7 @@ public final class TopicDefinitions {
                             .map(topic -> new DescribeConfigsResource()
                                     .setResourceType(TOPIC)
                                     .setResourceName(topic)
-                                    .setConfigurationKeys(null))
+                                    .setConfigurationKeys(keys))
                             .toList());
             for (DescribeConfigsResult topic :
                     session.call(request, DescribeConfigsResponse.class, TopicDefinitions::checked)) {

@@ -6,7 +6,6 @@ import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.loss.Divergence;
 import io.rowlock.broker.cluster.loss.Loss;
 import io.rowlock.broker.cluster.rules.BucketRestoreRules;
-import io.rowlock.broker.cluster.security.AuthorizationMode;
 import io.rowlock.broker.cluster.store.WritePriority;
 import io.rowlock.store.jdbc.DatabaseContents;
 import io.rowlock.store.jdbc.Sql;
@@ -68,7 +67,7 @@ public final class ClusterRestore {
     /** Declares that a node will authenticate, so that other nodes enforce ACLs before it has started. To be called under the lock. */
     public static void enforceAcls(Connection connection, int nodeId) {
         ClusterLock.transact(new Sql(connection), WritePriority.ELECTION, tx -> {
-            AuthorizationMode.declare(tx.entries(), nodeId, true);
+            BucketRestoreRules.enforceAcls(tx, nodeId);
             return true;
         });
     }

@@ -85,8 +85,9 @@ public record BrokerContext(
         return new MetadataAccess(stores.metadata(), metadata, this::applied);
     }
 
-    /** Once this node is demoted, new topics go to the healthy ones. */
-    private @Nullable String shortageForNewTopics() {
+    /** Once this node is demoted, new partitions go to the healthy ones. */
+    @Nullable
+    String shortageForNewTopics() {
         MetadataImage image = metadata.image();
         boolean othersTakeThem = Demotion.isDemoted(image, id())
                 && image.nodes().stream().anyMatch(other -> Demotion.isHealthy(image, other.id()));

@@ -56,13 +56,7 @@ public final class TopicAssembly implements FeatureAssembly {
         MetadataStore store = node.stores().metadata();
         TopicDeleter deleter = new TopicDeleter(deletion, node::served, creator, node.clock());
         PartitionAdder adder = new PartitionAdder(
-                store,
-                image,
-                node::served,
-                node.clock(),
-                node.random(),
-                node.partitionServices().diskReserve()::lowSpaceMessage,
-                node.settings());
+                store, image, node::served, node.clock(), node.random(), node::shortageForNewTopics, node.settings());
         AutoTopicCreation autoCreation = new AutoTopicCreation(settings, creator, node.random(), restores);
         apis.serveDiscovery(
                 ApiKey.METADATA, AuthorizationRule.inHandler(), new MetadataHandler(image, node.id(), autoCreation));

@@ -74,6 +74,8 @@ public final class Partition {
     /** Changes only right before the appends that wait for a sync are checked again. */
     private FlushPolicy flushPolicy;
 
+    private volatile boolean hasGap;
+
     private boolean writeQueued;
 
     Partition(
@@ -273,9 +275,15 @@ public final class Partition {
         // Staged batches carry the previous leader epoch.
         writeAndSync();
         roles.assign(assignment, brokerEpoch, gap);
+        hasGap = !gap.equals(OffsetGap.NONE);
         settings = newSettings;
         updateRole();
         lifecycle.reportConditionIfChanged();
+    }
+
+    /** Whether an election has left an {@link OffsetGap} in this partition. Any thread. */
+    public boolean hasGap() {
+        return hasGap;
     }
 
     public RemoteLogs remote() {

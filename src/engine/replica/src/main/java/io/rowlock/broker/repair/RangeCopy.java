@@ -2,6 +2,7 @@ package io.rowlock.broker.repair;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.rowlock.broker.partition.GapBatches;
 import io.rowlock.broker.partition.Partition;
 import io.rowlock.broker.partition.fetch.FetchedBatches;
 import io.rowlock.log.LogView;
@@ -134,6 +135,7 @@ final class RangeCopy {
             // The source may have erased the batch's records below the log start offset.
             long first = Math.max(batch.baseOffset(), view.logStartOffset());
             boolean complete = batch.count() > batch.lastOffsetDelta()
+                    || GapBatches.isGap(batch)
                     || TrimmedRecords.removeFrom(batch, first).count() == batch.nextOffset() - first;
             long completeFrom = complete ? batch.baseOffset() : batch.nextOffset();
             missing = missing.with(new OffsetSpan(offset, Math.min(completeFrom, until) - 1));

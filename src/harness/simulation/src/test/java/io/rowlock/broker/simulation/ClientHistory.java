@@ -20,6 +20,7 @@ public final class ClientHistory {
     private record Acknowledged(String value, long offset) {}
 
     private final SimCluster cluster;
+    private final Map<Integer, Long> gapEnds = new HashMap<>();
     private final SimWorld world;
     private final List<TreeMap<Long, String>> read = new ArrayList<>();
     private final List<Set<Acknowledged>> acknowledged = new ArrayList<>();
@@ -80,6 +81,7 @@ public final class ClientHistory {
         read.get(partition)
                 .forEach((offset, value) -> acknowledged.get(partition).add(new Acknowledged(value, offset)));
         read.get(partition).clear();
+        gapEnds.remove(partition);
     }
 
     /** The highest position that any consumer has reached in the partition. */
@@ -100,6 +102,12 @@ public final class ClientHistory {
         if (!cluster.losses.anySince(partition, 0) && cluster.world.events.of("stores put back") == 0) {
             throw new Violation(1, "partition " + partition + " has the gap " + gap + " without such an election");
         }
+        gapEnds.put(partition, gap.nextOffset());
+    }
+
+    /** Whether a consumer has read the last record below this offset, or has passed a gap that ends there. */
+    boolean hasReached(int partition, long offset) {
+        return readUntil(partition) == offset || gapEnds.getOrDefault(partition, -1L) == offset;
     }
 
     /** Checks an OFFSET_OUT_OF_RANGE error, which must not occur at an offset that was read before. */

@@ -81,7 +81,7 @@ final class ClientWorkload implements Invariant {
                 && view.status() == PartitionView.Status.LEADING
                 && info.inSyncReplicas().size() == info.replicas().size()
                 && !info.isReassigning()
-                && history.readUntil(info.index()) == view.highWatermark()
+                && history.hasReached(info.index(), view.highWatermark())
                 && view.highWatermark() == view.leaderLog().endOffset();
     }
 

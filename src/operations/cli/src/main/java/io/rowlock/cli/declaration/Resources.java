@@ -29,10 +29,14 @@ public final class Resources {
         return fields("apiVersion", "v1", "kind", "List", "items", items);
     }
 
+    /** @param replicas null if nobody has chosen the factor */
     public static Map<String, Object> topic(
-            String name, UUID id, int partitions, int replicas, Map<String, String> config) {
+            String name, UUID id, int partitions, @Nullable Integer replicas, Map<String, String> config) {
         Map<String, Object> spec = named("topicName", name);
-        spec.putAll(fields("partitions", partitions, "replicas", replicas));
+        spec.put("partitions", partitions);
+        if (replicas != null) {
+            spec.put("replicas", replicas);
+        }
         if (!config.isEmpty()) {
             spec.put("config", new TreeMap<>(config));
         }

@@ -6,6 +6,7 @@ import io.quarkus.runtime.annotations.RegisterForReflection;
 import io.rowlock.admin.AclBinding;
 import io.rowlock.admin.Acls;
 import io.rowlock.admin.AdminSession;
+import io.rowlock.admin.AutomaticFactors;
 import io.rowlock.admin.CommandException;
 import io.rowlock.admin.Quotas;
 import io.rowlock.admin.TopicDefinitions;
@@ -82,6 +83,7 @@ public final class ExportCommand extends ClientCommand implements Callable<Integ
         Map<String, List<Topics.Partition>> topics = new TreeMap<>(Topics.all(session));
         topics.keySet().removeIf(Vocabulary::isInternalTopic);
         Map<String, Integer> replicas = TopicDefinitions.replicationFactors(session, topics);
+        replicas.keySet().removeAll(AutomaticFactors.among(session, List.copyOf(topics.keySet())));
         Map<String, Map<String, Object>> resources = new TreeMap<>();
         TopicDefinitions.readSettings(session, List.copyOf(topics.keySet()), false, (name, settings) -> {
             Map<String, String> own = new HashMap<>();
@@ -92,12 +94,7 @@ public final class ExportCommand extends ClientCommand implements Callable<Integ
             List<Topics.Partition> partitions = Objects.requireNonNull(topics.get(name));
             resources.put(
                     name,
-                    Resources.topic(
-                            name,
-                            partitions.get(0).topicId(),
-                            partitions.size(),
-                            Objects.requireNonNull(replicas.get(name)),
-                            own));
+                    Resources.topic(name, partitions.get(0).topicId(), partitions.size(), replicas.get(name), own));
         });
         return resources.values();
     }

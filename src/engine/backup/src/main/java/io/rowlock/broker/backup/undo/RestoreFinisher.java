@@ -198,9 +198,6 @@ public final class RestoreFinisher {
         return former.stream().allMatch(usable::containsAll)
                 ? former
                 : topics.place(
-                        image,
-                        List.of(),
-                        former.size(),
-                        Math.min(former.get(0).size(), image.nodes().size()));
+                        image, List.of(), former.size(), Math.min(former.get(0).size(), usable.size()));
     }
 }

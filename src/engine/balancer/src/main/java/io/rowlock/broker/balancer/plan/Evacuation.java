@@ -113,7 +113,7 @@ final class Evacuation {
     private boolean isSurplus(PlannedPartition partition, List<Integer> target, int node) {
         return partition.automatic
                 && nodes.isRetiring(node)
-                && target.size() > Redundancy.automaticFactor(plan.view.image())
+                && target.size() > Math.max(partition.lowestFactor, Redundancy.automaticFactor(plan.view.image()))
                 && !nodes.targets().isEmpty()
                 && target.containsAll(nodes.expectedTargets());
     }

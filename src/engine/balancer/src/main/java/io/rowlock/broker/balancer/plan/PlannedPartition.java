@@ -4,6 +4,7 @@ import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.image.PartitionInfo;
 import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.cluster.placement.Redundancy;
+import io.rowlock.broker.config.BrokerSettings;
 import java.util.List;
 
 /** A partition during one check. */
@@ -16,6 +17,9 @@ final class PlannedPartition {
     /** Whether its replication factor follows the number of nodes. */
     final boolean automatic;
 
+    /** The topic's own {@code min.insync.replicas}, or 1. */
+    final int lowestFactor;
+
     /** The replicas once its running or planned move is complete. */
     List<Integer> target;
 
@@ -26,6 +30,7 @@ final class PlannedPartition {
         this.id = new PartitionId(topic.id(), info.index());
         this.topic = topic.name();
         this.info = info;
+        this.lowestFactor = Math.max(1, BrokerSettings.DEFAULTS.explicitMinIsr(topic.configs()));
         this.automatic = Redundancy.isAutomatic(topic.configs());
         this.target = info.targetReplicas();
         this.busy = info.isReassigning();

@@ -1,6 +1,7 @@
 package io.rowlock.broker.api.fetch;
 
 import io.netty.buffer.Unpooled;
+import io.rowlock.broker.partition.GapBatches;
 import io.rowlock.log.ReadResult.FetchSlice;
 import io.rowlock.log.file.BatchScanner;
 import io.rowlock.log.transaction.LinkBoundary;
@@ -11,7 +12,7 @@ import java.io.IOException;
 import java.util.function.LongFunction;
 
 /**
- * Leaves a link's boundaries out of a consumer's fetch. kafka-python 2.0.2 passes control records to the application, and fails on a response that has only empty batches. Blocks on the disk.
+ * Leaves a link's boundaries and the gaps of elections out of a consumer's fetch. kafka-python 2.0.2 passes control records to the application, and fails on a response that has only empty batches. Blocks on the disk.
  *
  * @param reader reads the partition from an offset
  * @param end the consumer may read up to this offset
@@ -30,11 +31,11 @@ record BoundaryFilter(LongFunction<PartitionFetchResult> reader, long end) {
             boolean sent = false;
             try {
                 BatchScanner batches = slice.records().batches();
-                while (next(batches) && LinkBoundary.mayBe(batches.batch())) {
+                while (next(batches) && isHidden(batches.batch())) {
                     offset = batches.batch().nextOffset();
                 }
                 int from = batches.position();
-                while (batches.hasBatch() && !LinkBoundary.mayBe(batches.batch())) {
+                while (batches.hasBatch() && !isHidden(batches.batch())) {
                     next(batches);
                 }
                 sent = batches.position() > from;
@@ -53,6 +54,10 @@ record BoundaryFilter(LongFunction<PartitionFetchResult> reader, long end) {
                 }
             }
         }
+    }
+
+    private static boolean isHidden(RecordBatch batch) {
+        return LinkBoundary.mayBe(batch) || GapBatches.isGap(batch);
     }
 
     private static boolean next(BatchScanner batches) throws IOException {

@@ -34,6 +34,6 @@ record FetchLimits(
     }
 
     boolean hidesBoundariesOf(Partition partition) {
-        return oldClient && !forReplica() && partition.settings().link() != null;
+        return oldClient && !forReplica() && (partition.settings().link() != null || partition.hasGap());
     }
 }

@@ -91,10 +91,10 @@ public final class Placement {
     /** As {@link #spread(int, int, RandomSource)}, for a topic that has partitions with the {@code existing} replicas. */
     List<List<Integer>> spread(
             List<List<Integer>> existing, int partitions, int replicationFactor, RandomSource random) {
+        boolean skipsDemoted =
+                healthy.size() >= replicationFactor && racks(healthy) >= Math.min(replicationFactor, racks(uncordoned));
         // A full node cannot store its replica, so a better spread over racks is no reason to choose it.
-        boolean skipsDemoted = healthy.size() >= replicationFactor
-                && (anyFull || racks(healthy) >= Math.min(replicationFactor, racks(uncordoned)));
-        List<NodeInfo> nodes = skipsDemoted ? healthy : uncordoned;
+        List<NodeInfo> nodes = skipsDemoted || (anyFull && !healthy.isEmpty()) ? healthy : uncordoned;
         return placers
                 .computeIfAbsent(nodes, any -> new ReplicaPlacer(nodes, random))
                 .place(existing, partitions, Math.min(replicationFactor, nodes.size()))
@@ -106,9 +106,16 @@ public final class Placement {
     private List<Integer> completed(List<Integer> placed, int replicationFactor, RandomSource random) {
         List<Integer> replicas = new ArrayList<>(placed);
         replicas.sort(Comparator.comparing(id -> Demotion.isDemoted(image, id)));
-        int next = replicas.size() < replicationFactor ? random.nextInt(down.size()) : 0;
-        while (replicas.size() < replicationFactor) {
-            replicas.add(down.get(next++ % down.size()));
+        if (replicas.size() == replicationFactor) {
+            return List.copyOf(replicas);
+        }
+        for (List<Integer> others :
+                List.of(uncordoned.stream().map(NodeInfo::id).toList(), down)) {
+            List<Integer> free = new ArrayList<>(others);
+            free.removeAll(replicas);
+            while (replicas.size() < replicationFactor && !free.isEmpty()) {
+                replicas.add(free.remove(random.nextInt(free.size())));
+            }
         }
         return List.copyOf(replicas);
     }

@@ -261,7 +261,7 @@ final class TopicSync {
             int inSource = original.partitions().get(0).replicaNodes().size();
             factor = Math.max(
                     Redundancy.defaultFactor(image, local),
-                    Math.min(inSource, image.nodes().size()));
+                    Math.min(inSource, Redundancy.usableNodes(image.nodes(), image.brokerOverrides())));
         }
         LinkedTopic link =
                 LinkedTopic.copying(client.definition().name(), node.random().uuid(), original.topicId());

@@ -48,7 +48,7 @@ public record OffsetGap(int lastEpoch, long floor) {
      */
     public long nextOffset(long logEnd, int epochOfLastBatch) {
         boolean endsBeforeElection = epochOfLastBatch >= 0 && epochOfLastBatch <= lastEpoch;
-        return Math.max(floor, endsBeforeElection ? logEnd + MARGIN : logEnd);
+        return endsBeforeElection || logEnd < floor ? Math.max(floor, logEnd + MARGIN) : logEnd;
     }
 
     public static void store(EntryEditor entries, Map<PartitionId, OffsetGap> gaps, Set<PartitionId> removed) {

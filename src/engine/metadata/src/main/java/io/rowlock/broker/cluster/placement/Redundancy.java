@@ -31,11 +31,15 @@ public final class Redundancy {
 
     /** The factor of an automatic topic. Nodes that are down count, so that a restart does not weaken the topics created meanwhile. */
     public static int automaticFactor(Collection<NodeInfo> registered, BrokerOverrides overrides) {
+        return Math.max(1, Math.min(REPLICAS, usableNodes(registered, overrides)));
+    }
+
+    /** The number of registered nodes that are not cordoned. */
+    public static int usableNodes(Collection<NodeInfo> registered, BrokerOverrides overrides) {
         Set<Integer> cordoned = ReassignmentConfigs.cordoned(overrides.allNodes());
-        long usable = registered.stream()
+        return (int) registered.stream()
                 .filter(node -> !cordoned.contains(node.id()))
                 .count();
-        return (int) Math.max(1, Math.min(REPLICAS, usable));
     }
 
     public static int automaticFactor(MetadataImage image) {

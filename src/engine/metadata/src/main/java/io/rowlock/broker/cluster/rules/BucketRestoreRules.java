@@ -17,6 +17,7 @@ import io.rowlock.broker.cluster.rules.MetadataChange.BrokerConfigsChanged;
 import io.rowlock.broker.cluster.rules.MetadataChange.PartitionsCreated;
 import io.rowlock.broker.cluster.rules.MetadataChange.ProducerIdsAllocated;
 import io.rowlock.broker.cluster.rules.MetadataChange.TopicsCreated;
+import io.rowlock.broker.cluster.security.AuthorizationMode;
 import io.rowlock.broker.cluster.security.RestoredRights;
 import io.rowlock.broker.cluster.state.EntryPolicy;
 import io.rowlock.broker.cluster.store.ProducerIdFloor;
@@ -87,6 +88,10 @@ public final class BucketRestoreRules {
         new RestoreOrigin(image.clusterId(), backup.manifest(), true).storeIn(entries);
         Divergence.storeRestored(entries, divergences);
         Loss.store(entries, losses);
+    }
+
+    public static void enforceAcls(MetadataTransaction tx, int nodeId) {
+        AuthorizationMode.declare(tx.entries(), nodeId, true);
     }
 
     private static void createTopics(MetadataTransaction tx, MetadataImage image) {

@@ -409,7 +409,7 @@ class LostCommitHistoriesTest extends SteppedCluster {
                                 "Acknowledged records may be lost",
                                 cause,
                                 "in topic topic:",
-                                "may skip",
+                                "New records continue above their offsets",
                                 "Partitions: [0"));
         assertThat(Loss.in(cluster.image()))
                 .filteredOn(loss -> loss.origin().equals(Loss.ELECTION))
