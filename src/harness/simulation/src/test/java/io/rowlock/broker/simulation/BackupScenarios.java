@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.netty.buffer.ByteBuf;
 import io.rowlock.broker.backup.format.Bucket;
 import io.rowlock.broker.cluster.backup.BackupState;
-import io.rowlock.broker.cluster.feature.Feature;
-import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.store.ConfigChange;
@@ -34,7 +32,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -124,18 +121,6 @@ public abstract class BackupScenarios {
         beforeElection.run();
         cluster.electUncleanly();
         advance(5);
-    }
-
-    /** Lets the next election give the lost offsets to new records, as it does during an upgrade, or if its gap is too small. */
-    public void reuseLostOffsets() {
-        world.store
-                .updateEntries(entries -> {
-                    entries.update(
-                            FeatureLevels.FINALIZED, Map.of(), Set.of(List.of(Feature.SAFE_DEFAULTS.featureName())));
-                    return true;
-                })
-                .toCompletableFuture()
-                .join();
     }
 
     public void setBucketDown(boolean down) {

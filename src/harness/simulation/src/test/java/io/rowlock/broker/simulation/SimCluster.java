@@ -3,11 +3,14 @@ package io.rowlock.broker.simulation;
 import io.rowlock.broker.backup.format.Bucket;
 import io.rowlock.broker.backup.format.PartitionIndex;
 import io.rowlock.broker.cluster.backup.BackupState;
+import io.rowlock.broker.cluster.feature.Feature;
+import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.image.MetadataDelta;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.image.PartitionInfo;
 import io.rowlock.broker.cluster.image.TopicInfo;
+import io.rowlock.broker.cluster.placement.Redundancy;
 import io.rowlock.broker.cluster.rules.RollbackCheck;
 import io.rowlock.broker.cluster.store.ElectionOutcome;
 import io.rowlock.broker.cluster.store.ElectionType;
@@ -81,13 +84,30 @@ public final class SimCluster {
         createTopic(minInSync, placement, configs);
     }
 
+    /** Lets the next election give the lost offsets to new records, as it does during an upgrade, or if its gap is too small. */
+    public void reuseLostOffsets() {
+        world.store
+                .updateEntries(entries -> {
+                    entries.update(
+                            FeatureLevels.FINALIZED, Map.of(), Set.of(List.of(Feature.SAFE_DEFAULTS.featureName())));
+                    return true;
+                })
+                .toCompletableFuture()
+                .join();
+    }
+
     public void createTopic(int minInSync, List<List<Integer>> placement) {
         createTopic(minInSync, placement, Map.of());
     }
 
     public void createTopic(int minInSync, List<List<Integer>> placement, Map<String, String> others) {
         Map<String, String> configs = new HashMap<>(others);
-        configs.put("min.insync.replicas", Integer.toString(minInSync));
+        boolean isDefault = placement.stream()
+                .allMatch(replicas -> Redundancy.minIsr(Redundancy.UNSET, replicas.size()) == minInSync);
+        // The scenarios with a bucket give the nodes another default.
+        if (!isDefault || world.bucket() != null) {
+            configs.put("min.insync.replicas", Integer.toString(minInSync));
+        }
         world.store
                 .createTopics(List.of(new NewTopic(topic.id(), topic.name(), false, placement, configs)))
                 .toCompletableFuture()

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An idempotent producer of one partition, with several batches in flight that it retries in order. A batch
- * acknowledged with {@code acks=1} may be lost. The producer then continues under a new id, as Kafka's does.
+ * acknowledged with {@code acks=1} may be lost at the durability {@code async}. The producer then continues under a new id, as Kafka's does.
  */
 public final class SimProducer {
     private static final short PRODUCE_VERSION = 13;
@@ -92,6 +92,15 @@ public final class SimProducer {
 
     public int partition() {
         return partition;
+    }
+
+    private boolean isReplicated() {
+        return acksAll || !world.wasEverAsync();
+    }
+
+    /** Stops retrying its open batches. */
+    public void giveUp() {
+        open.clear();
     }
 
     /** Produces nothing new. */
@@ -196,7 +205,7 @@ public final class SimProducer {
             case NONE, DUPLICATE_SEQUENCE_NUMBER -> {
                 open.remove(batch);
                 for (int i = 0; i < batch.values.size(); i++) {
-                    if (acksAll) {
+                    if (isReplicated()) {
                         long offset = error == ErrorCode.NONE ? baseOffset + i : -1;
                         history.acknowledgedByAll(partition, batch.values.get(i), offset);
                     } else {
@@ -208,7 +217,7 @@ public final class SimProducer {
                 failed = true;
                 // A leader that does not know yet that it is fenced may lack newer records.
                 if (open.indexOf(batch) == 0
-                        && (!acksAll
+                        && (!isReplicated()
                                 || cluster.topicInfo()
                                                 .partitions()
                                                 .get(partition)
@@ -232,7 +241,7 @@ public final class SimProducer {
 
     /** The leader lacks batches that were acknowledged before the first open one. */
     private void lost(Batch batch, ErrorCode error) {
-        if (acksAll && !cluster.losses.anySince(partition, batch.previousMillis)) {
+        if (isReplicated() && !cluster.losses.anySince(partition, batch.previousMillis)) {
             throw new ClientHistory.Violation(
                     1,
                     name + " is told " + error + " at sequence " + batch.sequence + " of partition " + partition

@@ -52,6 +52,7 @@ public final class SimWorld {
     private final long seed;
     private final String machinePrefix;
     private Durability durability;
+    private boolean everAsync;
     private boolean everUnsynced;
     private @Nullable SimBucket bucket;
     private @Nullable BalancerInvariants balancer;
@@ -76,6 +77,7 @@ public final class SimWorld {
         this.store = new InMemoryMetadataStore(clock, random.split());
         this.groupStore = new InMemoryCoordinatorStore(store, clock);
         this.durability = durability;
+        this.everAsync = durability == Durability.ASYNC;
         this.everUnsynced = durability != Durability.FSYNC;
         this.settings = settings;
         this.hasGroupClients = chanceOf("groups").chance(WITH_GROUPS_PER_MILLE);
@@ -108,8 +110,14 @@ public final class SimWorld {
         return durability;
     }
 
+    /** Whether a node may have acknowledged {@code acks=1} without its followers. */
+    boolean wasEverAsync() {
+        return everAsync;
+    }
+
     void setDurability(Durability next) {
         durability = next;
+        everAsync |= next == Durability.ASYNC;
         everUnsynced |= next != Durability.FSYNC;
     }
 

@@ -92,7 +92,7 @@ class TieredHistoryScenariosTest extends BackupScenarios {
                 .containsExactly(1L, 3L);
 
         beforeFlush.failing = true;
-        loseAllDisks(this::reuseLostOffsets);
+        loseAllDisks(cluster::reuseLostOffsets);
         List.of("x", "y", "z").forEach(key -> produce(key, "2"));
         beforeFlush.failing = false;
         await(() -> leader().leaderLog().startOffset() == 4);
@@ -277,7 +277,7 @@ class TieredHistoryScenariosTest extends BackupScenarios {
         cluster.nodes.forEach(SimNode::kill);
         cluster.node(node).start();
         advance(10);
-        reuseLostOffsets();
+        cluster.reuseLostOffsets();
         cluster.electUncleanly(any -> true);
         awaitLeader();
     }

@@ -456,7 +456,7 @@ class LostCommitHistoriesTest extends SteppedCluster {
         SimProducer x = send("x", true);
         cluster.node(1).kill();
         await(() -> partition().leader() == 2);
-        await(send("y", false)::isDone);
+        send("y", false).giveUp();
         cluster.node(2).kill();
         await(() -> partition().leader() == 3);
         cluster.node(1).start();

@@ -90,6 +90,9 @@ public class ShareSimulation extends SeededSimulation {
             cluster.node(2).start();
             cluster.node(3).start();
             advance(cluster, 12);
+            if (cluster.topic.id().getLeastSignificantBits() % 2 == 0) {
+                cluster.reuseLostOffsets();
+            }
             cluster.electUncleanly(partition -> partition.leader() < 0);
             advance(cluster, 5);
         }
