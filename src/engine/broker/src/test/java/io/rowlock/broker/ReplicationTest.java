@@ -1,5 +1,6 @@
 package io.rowlock.broker;
 
+import java.util.concurrent.FutureTask;
 import static io.rowlock.broker.BrokerClient.batch;
 import static io.rowlock.broker.BrokerClient.fetchAt;
 import static io.rowlock.broker.BrokerClient.inTopic;
@@ -172,16 +173,21 @@ class ReplicationTest {
     }
 
     @Test
-    void aFollowerWithASlowDiskDoesNotDelayOthers() throws IOException {
+    void aFollowerWithASlowDiskDoesNotDelayOthers() throws Exception {
         try (ClusterInProcess cluster = cluster(3, Durability.FSYNC, PATIENT)) {
             TopicInfo everywhere = cluster.create(1, List.of(1, 2, 3), Map.of());
             TopicInfo elsewhere = cluster.create(1, List.of(1, 2), Map.of());
             cluster.node(3).syncs().hold();
-            assertThat(produce(cluster, LEADER, everywhere, 0, 1, 20).errorCode())
-                    .isZero();
+            FutureTask<PartitionProduceResponse> acksOne =
+                    new FutureTask<>(() -> produce(cluster, LEADER, everywhere, 0, 1, 1));
+            new Thread(acksOne).start();
             produceAll(cluster, LEADER, elsewhere, 0, 20);
-            Wait.until("the other follower has them", () -> sameLogs(cluster, everywhere, 0, 1, 2));
+            Wait.until(
+                    "the other follower has the record",
+                    () -> Files.size(cluster.directory(2).resolve(everywhere.name() + "-0/00000000000000000000.log")) > 0);
+            assertThat(acksOne).as("acks=1 waits for the whole ISR").isNotDone();
             cluster.node(3).syncs().letGo();
+            assertThat(acksOne.get().errorCode()).isZero();
             produceAll(cluster, LEADER, everywhere, 0, 1);
             assertThat(sameLogs(cluster, everywhere, 0, 1, 2, 3)).isTrue();
         }

@@ -314,7 +314,7 @@ public final class ClusterAlerts {
                     AlertKind.UNDER_MIN_ISR,
                     id,
                     "On node " + id + ", " + have(underMinIsr, "partition")
-                            + " too few in-sync replicas for acks=all.");
+                            + " too few in-sync replicas to accept writes.");
         }
         reading.byLabel(BrokerMetrics.CERTIFICATE_EXPIRY).forEach((listener, seconds) -> {
             Instant expiry = Instant.ofEpochSecond(seconds.longValue());

@@ -72,7 +72,6 @@ class GrowthTest {
             shell(steps.get(0).replace("--username rowlock", "--username " + database.user()));
             Map<String, String> settings = secure();
             settings.putAll(database.nodeSettings());
-            settings.put("rowlock.broker.default.replication.factor", "3");
             settings.put(
                     "rowlock.object-storage.url", home.resolve("bucket").toUri().toString());
             settings.put("rowlock.object-storage.backup-interval", "5s");
@@ -80,6 +79,9 @@ class GrowthTest {
                 settings.forEach(node::set);
                 startSecured(node);
             }
+            Wait.await("the topic has three replicas in the ISR")
+                    .untilAsserted(() -> assertThat(shell("rowlock sql \"SELECT cardinality(in_sync_replicas) AS n FROM v_partitions WHERE topic = 'greetings'\" --json"))
+                            .containsPattern("\"n\" *: *3\\b"));
             assertThat(shell(steps.get(1))).contains("No problems");
 
             first.kill();

@@ -1,5 +1,7 @@
 package io.rowlock.systemtest.year;
 
+import io.rowlock.systemtest.process.ServerProcess;
+import io.rowlock.systemtest.process.RowlockProcess;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.systemtest.Clients;
@@ -262,5 +264,49 @@ class OrdinaryYearTest extends Year {
     void aProducersTransactionIsAborted() {
         payments.sendAborted(100);
         payments.sendTo(0, 5);
+    }
+
+    @Test
+    @Order(14)
+    void oldRecordsAreCopiedAndTheirTopicIsReconfigured() {
+        Archive archive = new Archive(site);
+        archive.copyMonthOldRecords();
+        archive.assertCompleteAfterRetention();
+
+        site.rowlock("topic alter archive --config retention.ms=365d").expectSuccess();
+        archive.replaceSettings("max.message.bytes", "2000000");
+        assertThat(site.rowlock("topic describe archive").out()).contains("retention.ms");
+
+        site.rowlock("topic alter archive --config cleanup.policy=compact --config max.compaction.lag.ms=1000 --yes")
+                .expectSuccess();
+        archive.assertCompleteAfterCompaction();
+    }
+
+    @Test
+    @Order(15)
+    void aLimitIsRaisedAfterTheOutboxHasHitIt() {
+        site.rowlock("topic create prices --config max.message.bytes=200").expectSuccess();
+        site.shop.run("SELECT rowlock.produce('prices', 'tea'::text, repeat('1', 300))");
+        site.shop.await("SELECT topic FROM rowlock.v_outbox_parked", "prices");
+        site.shop.run("SELECT rowlock.produce('prices', 'tea'::text, '2'::text)");
+        site.rowlock("topic alter prices --delete-config max.message.bytes").expectSuccess();
+
+        await(
+                "both prices have arrived, in order",
+                () -> assertThat(Clients.readAll(site.cluster, Clients.partitions("prices", 1), Map.of()))
+                        .map(record -> record.value().length)
+                        .containsExactly(300, 1));
+    }
+
+    @Test
+    @Order(16)
+    void theLeaderLosesItsDiskAfterWritesWithAcksOne() {
+        RowlockProcess leader = site.cluster.node(site.leader());
+        payments.sendWithAcksOne(50);
+        leader.kill();
+        ServerProcess.deleteTree(leader.dataDirectory());
+        leader.start();
+        site.cluster.awaitInSync(Site.TOPIC);
+        new Archive(site).assertComplete();
     }
 }

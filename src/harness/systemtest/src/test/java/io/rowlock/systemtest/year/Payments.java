@@ -59,6 +59,13 @@ final class Payments {
         send(numbers(count, 1), number -> partition);
     }
 
+    /** Sends payments to partition 0 as the clients do whose default is {@code acks=1}. */
+    void sendWithAcksOne(int count) {
+        try (Producer<byte[], byte[]> producer = Clients.producer(site.cluster, Map.of("acks", "1", "enable.idempotence", false))) {
+            send(producer, numbers(count, 1), number -> 0);
+        }
+    }
+
     /** Sends one payment to partition 0 for each way in which the applications fail. */
     void sendInvalid() {
         send(numbers(4, -1), number -> 0);

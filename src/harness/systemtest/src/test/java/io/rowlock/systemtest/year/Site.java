@@ -94,7 +94,7 @@ final class Site implements AutoCloseable {
         Wait.await("all nodes know of a deletion")
                 .ignoreExceptionsMatching(e -> e.getCause() instanceof TopicExistsException)
                 .untilAsserted(() ->
-                        Clients.done(admin.createTopics(List.of(new NewTopic(name, partitions, (short) Cluster.NODES)))
+                        Clients.done(admin.createTopics(List.of(new NewTopic(name, Optional.of(partitions), Optional.empty())))
                                 .all()));
     }
 
@@ -108,10 +108,14 @@ final class Site implements AutoCloseable {
                 .get(0);
     }
 
+    int leader() {
+        return cluster.query("SELECT leader FROM rowlock.v_partitions WHERE topic = 'payments' AND partition = 0").get(0);
+    }
+
     /** Gives partition 0 another leader, and returns its epoch. */
     int moveLeadership() {
         String partition = " FROM rowlock.v_partitions WHERE topic = 'payments' AND partition = 0";
-        int next = cluster.query("SELECT leader" + partition).get(0) % Cluster.NODES + 1;
+        int next = leader() % Cluster.NODES + 1;
         List<Integer> replicas = IntStream.range(0, Cluster.NODES)
                 .mapToObj(i -> (next - 1 + i) % Cluster.NODES + 1)
                 .toList();

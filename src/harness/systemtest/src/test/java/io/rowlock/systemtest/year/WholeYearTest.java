@@ -198,6 +198,8 @@ class WholeYearTest extends OrdinaryYearTest {
             await(
                     "the doctor names the disk",
                     () -> assertThat(site.rowlock("doctor").out()).startsWith("CRITICAL disk-full on node 1"));
+            site.rowlock("topic create refunds").expectSuccess();
+            Clients.fill(site.cluster, Clients.partitions("refunds", 1), 10);
         } finally {
             disk.empty();
         }

@@ -62,7 +62,7 @@ public final class DirectoryWarnings {
             return "This node has left the ISR, and copies the records from the leader again.";
         }
         return "No other replica is in sync, so there is no leader. If you have a backup, stop the node and copy the files"
-                + " back. Then run rowlock cluster elect-unclean. If the elected replica is empty, new records reuse the lost offsets.";
+                + " back. Then run rowlock cluster elect-unclean.";
     }
 
     /** Describes the directories that this node neither serves nor removes. They may hold the only copy, as after a restore of PostgreSQL. */
