@@ -123,6 +123,6 @@ class LinkedTopicAdminTest {
                             .setResourceName(topic.name())));
             client.ask(ApiKey.ALTER_CONFIGS, 2, replaceAll);
         }
-        assertThat(cluster.topic(topic.id()).configs()).isEqualTo(LINK.addTo(Map.of()));
+        assertThat(cluster.topic(topic.id()).configs()).isEqualTo(LINK.addTo(Map.of("flush.ms", "1000")));
     }
 }

@@ -34,14 +34,13 @@ record Archive(Site site) {
         }
     }
 
-    /** A record expires on the same leader, which shows that it has applied retention. */
-    void assertCompleteAfterRetention() {
-        int leader = site.cluster.query("SELECT leader FROM rowlock.v_partitions WHERE topic = 'archive'").get(0);
-        String brief = Clients.topic(site.cluster, "brief", List.of(List.of(leader)), Map.of("retention.ms", "1"));
+    /** A record expires on the leader of that topic, which shows that it has applied retention. */
+    void awaitRetentionBeside(String topic) {
+        int leader = site.cluster.query("SELECT leader FROM rowlock.v_partitions WHERE topic = '" + topic + "'").get(0);
+        String brief = Clients.topic(site.cluster, "brief", List.of(List.of(leader)), Map.of("retention.ms", "2000"));
         Clients.fill(site.cluster, Clients.partitions(brief, 1), 1);
         Wait.until("a record has expired", () -> read(brief).isEmpty());
         Clients.done(site.admin.deleteTopics(List.of(brief)).all());
-        assertComplete();
     }
 
     void assertCompleteAfterCompaction() {

@@ -35,14 +35,17 @@ class OrdinaryYearTest extends Year {
     void aStopOutlastsTheRetentionOfOffsets() throws Exception {
         stopAll();
         payments.send(20);
-        Clients.done(site.admin
-                .alterConsumerGroupOffsets(
-                        "abandoned", Map.of(new TopicPartition(Site.TOPIC, 0), new OffsetAndMetadata(0)))
-                .all());
+        for (String group : List.of("paused", "console-consumer-1")) {
+            Clients.done(site.admin
+                    .alterConsumerGroupOffsets(group, Map.of(new TopicPartition(Site.TOPIC, 0), new OffsetAndMetadata(0)))
+                    .all());
+        }
         site.metadata.own(
                 "UPDATE rowlock.consumer_group SET phase_since = phase_since - interval '30 days'",
                 "UPDATE rowlock.committed_offset SET committed_at = committed_at - interval '30 days'");
-        site.metadata.await("SELECT group_id FROM rowlock.v_committed_offsets WHERE group_id = 'abandoned'");
+        site.metadata.await("SELECT group_id FROM rowlock.v_committed_offsets WHERE group_id = 'console-consumer-1'");
+        assertThat(Clients.committed(site.admin, "paused")).hasSize(1);
+        Clients.done(site.admin.deleteConsumerGroups(List.of("paused")).all());
 
         for (Subscriber each : services.get(0).subscribers) {
             if (!each.isInbox()) {
@@ -271,7 +274,8 @@ class OrdinaryYearTest extends Year {
     void oldRecordsAreCopiedAndTheirTopicIsReconfigured() {
         Archive archive = new Archive(site);
         archive.copyMonthOldRecords();
-        archive.assertCompleteAfterRetention();
+        archive.awaitRetentionBeside("archive");
+        archive.assertComplete();
 
         site.rowlock("topic alter archive --config retention.ms=365d").expectSuccess();
         archive.replaceSettings("max.message.bytes", "2000000");
@@ -300,6 +304,30 @@ class OrdinaryYearTest extends Year {
 
     @Test
     @Order(16)
+    void aStockConsumerStopsForLongerThanTheDefaultRetention() {
+        Archive archive = new Archive(site);
+        String topic = Clients.topic(site.cluster, "reports", 1, Map.of());
+        List<TopicPartition> partitions = Clients.partitions(topic, 1);
+        Clients.done(site.admin
+                .alterConsumerGroupOffsets("reporting", Map.of(partitions.get(0), new OffsetAndMetadata(0)))
+                .all());
+        Clients.fill(site.cluster, partitions, 1_010);
+        site.rowlock("cluster config --config log.retention.ms=1000 --yes").expectSuccess();
+        try {
+            archive.awaitRetentionBeside(topic);
+            try (Consumer<byte[], byte[]> stock =
+                    Clients.consumer(site.cluster, Map.of("group.id", "reporting", "auto.offset.reset", "latest"))) {
+                stock.assign(partitions);
+                assertThat(Clients.pollCount(stock, 1_010)).hasSize(1_010);
+            }
+        } finally {
+            site.rowlock("cluster config --delete-config log.retention.ms --yes").expectSuccess();
+            Clients.done(site.admin.deleteTopics(List.of(topic)).all());
+        }
+    }
+
+    @Test
+    @Order(17)
     void theLeaderLosesItsDiskAfterWritesWithAcksOne() {
         RowlockProcess leader = site.cluster.node(site.leader());
         payments.sendWithAcksOne(50);
