@@ -6,6 +6,7 @@ import io.rowlock.cli.CommandRun;
 import io.rowlock.cli.OnOneNode;
 import io.rowlock.testkit.port.FreePorts;
 import io.rowlock.testkit.tier.SafetyTier;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -190,13 +191,13 @@ class TopicCommandTest extends OnOneNode {
     @Test
     void aDryRunSaysWhatWouldBeLostAndChangesNothing() {
         run("topic create rehearsed -c retention.ms=-1");
-        command().input("{\"value\":\"a\",\"timestamp\":1000}").run("produce rehearsed --from-json");
+        command().input("a").run("produce rehearsed");
         String before = run("topic describe rehearsed");
 
         assertThat(command().run("topic delete rehearsed --dry-run").err())
                 .contains("up to 1 record of rehearsed", "nothing was changed");
         assertThat(command()
-                        .run("topic alter rehearsed -c retention.ms=1d -p 2 --dry-run")
+                        .run("topic alter rehearsed -c retention.ms=1ms -p 2 --dry-run")
                         .err())
                 .contains("deletes about 1 record");
         assertThat(fail(1, "topic alter rehearsed -c segment.bytes=5 --dry-run"))
@@ -241,13 +242,14 @@ class TopicCommandTest extends OnOneNode {
     @Test
     void countsTheRecordsThatASettingDeletesAndNeedsAConfirmation() {
         run("topic create aged -c retention.ms=-1");
+        long later = System.currentTimeMillis() + Duration.ofMinutes(30).toMillis();
         command()
-                .input("{\"value\":0,\"timestamp\":1}\n{\"value\":1,\"timestamp\":2}\n{\"value\":2}")
+                .input("{\"value\":0}\n{\"value\":1}\n{\"value\":2,\"timestamp\":" + later + "}")
                 .run("produce aged --from-json");
 
         assertThat(command()
                         .typing("n")
-                        .start("topic alter aged -c retention.ms=1d")
+                        .start("topic alter aged -c retention.ms=2ms")
                         .expect(1)
                         .err())
                 .contains("deletes about 2 records.", "Nothing was changed.");
@@ -262,11 +264,20 @@ class TopicCommandTest extends OnOneNode {
                         .run("topic alter aged -c retention.bytes=1GiB")
                         .err())
                 .isEmpty();
-        assertThat(fail(2, "topic alter aged -c retention.ms=1d")).contains("deletes about 2 records.", "--yes");
+        assertThat(fail(2, "topic alter aged -c retention.ms=2ms")).contains("deletes about 2 records.", "--yes");
         assertThat(fail(2, "topic alter aged -c cleanup.policy=compact")).contains("--yes");
-        assertThat(run("topic describe aged")).doesNotContain("86400000", "compact");
-        assertThat(command().run("topic alter aged -c retention.ms=1d --yes").err())
+        assertThat(run("topic describe aged")).doesNotContain("compact").containsPattern("retention.ms\\W+-1");
+        assertThat(command().run("topic alter aged -c retention.ms=2ms --yes").err())
                 .contains("deletes about 2 records.");
-        assertThat(run("topic describe aged")).contains("86400000");
+        assertThat(run("topic describe aged")).containsPattern("retention.ms\\W+2\\b");
+    }
+
+    @Test
+    void aShorterRetentionCountsFromTheArrivalOfOldRecords() {
+        run("topic create backfilled -c retention.ms=-1");
+        command().input("{\"value\":0,\"timestamp\":1}").run("produce backfilled --from-json");
+
+        assertThat(command().run("topic alter backfilled -c retention.ms=1d").err())
+                .doesNotContain("deletes");
     }
 }
