@@ -169,7 +169,8 @@ final class LogAppender {
                 // This replica led an epoch without records, and the new leader's log continues an earlier epoch.
                 contents.setEpochs(contents.epochs().truncateFromEnd(contents.nextOffset()));
             }
-            setArrivals(contents.arrivals().plus(contents.nextOffset(), arrivals.of(header.lastOffset())));
+            long arrival = arrivals.of(header.lastOffset());
+            setArrivals(contents.arrivals().cappedAt(arrival).plus(contents.nextOffset(), arrival));
             stageAssigned(new RecordBatch(batches.slice(at, size)), now);
             at += size;
         }

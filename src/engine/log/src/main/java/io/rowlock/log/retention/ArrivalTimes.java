@@ -79,9 +79,18 @@ public final class ArrivalTimes {
         return newStarts.length > ENTRIES_MAX ? longer.merged() : longer;
     }
 
+    /** Returns a copy in which no entry is later than this time, by which all its records had arrived. {@link #UNKNOWN} changes nothing. */
+    public ArrivalTimes cappedAt(long millis) {
+        if (millis == UNKNOWN || latest() <= millis) {
+            return this;
+        }
+        long offset = firstOffsetSince(millis);
+        return truncateFromEnd(offset).plus(offset, millis);
+    }
+
     /** Returns a copy that continues with the times that {@code other} has for the offsets from {@code from} up to {@code until}. */
     public ArrivalTimes plus(ArrivalTimes other, long from, long until) {
-        ArrivalTimes result = this;
+        ArrivalTimes result = cappedAt(other.of(until - 1));
         for (int i = Math.max(0, other.floor(from)); i < other.starts.length; i++) {
             long start = Math.max(from, other.starts[i]);
             if (start < until) {

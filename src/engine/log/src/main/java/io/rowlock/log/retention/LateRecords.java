@@ -15,11 +15,21 @@ public final class LateRecords {
     private static final long TOLERANCE_MILLIS_MAX = 60_000;
     private static final long MARGIN_MILLIS_MAX = 600_000;
 
+    /** No margin, and no usual difference between two nodes' clocks, puts an entry this far into the future. */
+    private static final long WRONG_CLOCK_MILLIS = 3_600_000;
+
     private LateRecords() {}
 
     /** Returns the times with which a log may append the batch at {@code offset}. */
     public static ArrivalTimes stamp(
             ArrivalTimes before, RecordBatch batch, long offset, RetentionConfig retention, long nowMillis) {
+        if (before.latest() > nowMillis + WRONG_CLOCK_MILLIS
+                && batch.maxTimestamp() <= nowMillis + TOLERANCE_MILLIS_MAX) {
+            // A leader's clock was ahead for a while, and its entry would stop retention until that date. A clock that
+            // is behind now
+            // must not lower correct entries, so the producer's timestamp has to agree.
+            return before.cappedAt(nowMillis + MILLIS_MIN);
+        }
         long share = retention.millis() == RetentionConfig.UNLIMITED ? Long.MAX_VALUE : retention.millis() / 100;
         // Compaction or a trim may leave only the first record.
         long timestamp = Math.min(batch.baseTimestamp(), batch.maxTimestamp());

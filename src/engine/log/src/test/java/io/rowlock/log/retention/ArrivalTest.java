@@ -173,6 +173,33 @@ class ArrivalTest {
     }
 
     @Test
+    void theNextAppendCorrectsTheEntryOfAClockThatWasAhead() throws IOException {
+        long now = clock.wallMillis();
+        RecordBatch onTime = new RecordBatch(batch(now));
+        ArrivalTimes wrong =
+                LateRecords.stamp(ArrivalTimes.NONE, onTime, 0, RetentionConfig.DEFAULT, now + 365 * DAY.toMillis());
+        log.appendAsFollower(fetched(0), wrong);
+
+        ArrivalTimes corrected = LateRecords.stamp(wrong, onTime, 1, RetentionConfig.DEFAULT, now);
+        log.appendAsFollower(fetched(1), corrected);
+        log.close(true);
+
+        assertThat(corrected).isEqualTo(ArrivalTimes.NONE.plus(0, now + 1_000));
+        assertThat(open(DIRECTORY).view().arrivals()).as("a follower").isEqualTo(corrected);
+        assertThat(wrong.plus(corrected, 1, 2)).as("the bucket").isEqualTo(corrected);
+        assertThat(LateRecords.stamp(corrected, onTime, 2, RetentionConfig.DEFAULT, now - DAY.toMillis()))
+                .as("a clock that is behind")
+                .isEqualTo(corrected);
+    }
+
+    private ByteBuf fetched(long offset) {
+        RecordBatch batch = new RecordBatch(batch(clock.wallMillis()));
+        batch.setBaseOffset(offset);
+        batch.setPartitionLeaderEpoch(0);
+        return batch.buffer();
+    }
+
+    @Test
     void aYearOfLateRecordsFitsTheLimitAndMakesNoneOlder() {
         RecordBatch late = new RecordBatch(batch(OLD));
         int minutes = 365 * 24 * 60;
