@@ -1,6 +1,5 @@
 package io.rowlock.broker;
 
-import java.util.concurrent.FutureTask;
 import static io.rowlock.broker.BrokerClient.batch;
 import static io.rowlock.broker.BrokerClient.fetchAt;
 import static io.rowlock.broker.BrokerClient.inTopic;
@@ -46,6 +45,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.FutureTask;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -184,7 +184,8 @@ class ReplicationTest {
             produceAll(cluster, LEADER, elsewhere, 0, 20);
             Wait.until(
                     "the other follower has the record",
-                    () -> Files.size(cluster.directory(2).resolve(everywhere.name() + "-0/00000000000000000000.log")) > 0);
+                    () -> Files.size(cluster.directory(2).resolve(everywhere.name() + "-0/00000000000000000000.log"))
+                            > 0);
             assertThat(acksOne).as("acks=1 waits for the whole ISR").isNotDone();
             cluster.node(3).syncs().letGo();
             assertThat(acksOne.get().errorCode()).isZero();

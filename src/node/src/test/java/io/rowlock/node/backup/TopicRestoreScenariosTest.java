@@ -285,6 +285,15 @@ class TopicRestoreScenariosTest {
     }
 
     @Test
+    void aTieredTopicThatUploadsNothingMoreIsDeletedAtOnce() {
+        site.create("tiered", Map.of("remote.storage.enable", "true", "remote.log.copy.disable", "true"));
+        site.produce("tiered", null, record("a"));
+        topics.delete("tiered");
+        site.advance(8);
+        assertThat(site.image().topic("tiered")).isNull();
+    }
+
+    @Test
     void aForcedDeletionDuringAnOutageOfTheBucketReportsWhatItLoses() {
         Wait.result(site.store()
                 .alterConfigs(List.of(new ConfigChange(

@@ -80,7 +80,9 @@ class GrowthTest {
                 startSecured(node);
             }
             Wait.await("the topic has three replicas in the ISR")
-                    .untilAsserted(() -> assertThat(shell("rowlock sql \"SELECT cardinality(in_sync_replicas) AS n FROM v_partitions WHERE topic = 'greetings'\" --json"))
+                    .untilAsserted(() -> assertThat(
+                                    shell(
+                                            "rowlock sql \"SELECT cardinality(in_sync_replicas) AS n FROM v_partitions WHERE topic = 'greetings'\" --json"))
                             .containsPattern("\"n\" *: *3\\b"));
             assertThat(shell(steps.get(1))).contains("No problems");
 

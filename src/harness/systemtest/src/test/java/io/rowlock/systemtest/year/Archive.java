@@ -1,10 +1,10 @@
 package io.rowlock.systemtest.year;
 
-import io.rowlock.testkit.wait.Wait;
-import io.rowlock.systemtest.RawRequests;
-import io.rowlock.systemtest.Clients;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rowlock.systemtest.Clients;
+import io.rowlock.systemtest.RawRequests;
+import io.rowlock.testkit.wait.Wait;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +36,9 @@ record Archive(Site site) {
 
     /** A record expires on the leader of that topic, which shows that it has applied retention. */
     void awaitRetentionBeside(String topic) {
-        int leader = site.cluster.query("SELECT leader FROM rowlock.v_partitions WHERE topic = '" + topic + "'").get(0);
+        int leader = site.cluster
+                .query("SELECT leader FROM rowlock.v_partitions WHERE topic = '" + topic + "'")
+                .get(0);
         String brief = Clients.topic(site.cluster, "brief", List.of(List.of(leader)), Map.of("retention.ms", "2000"));
         Clients.fill(site.cluster, Clients.partitions(brief, 1), 1);
         Wait.until("a record has expired", () -> read(brief).isEmpty());
@@ -45,10 +47,12 @@ record Archive(Site site) {
 
     void assertCompleteAfterCompaction() {
         try (Producer<byte[], byte[]> producer = Clients.producer(site.cluster, Map.of())) {
-            Wait.await("the key's first value is gone").pollInterval(Duration.ofSeconds(1)).until(() -> {
-                Clients.done(producer.send(new ProducerRecord<>(TOPIC, KEY, new byte[1])));
-                return read(TOPIC).get(0).offset() > 0;
-            });
+            Wait.await("the key's first value is gone")
+                    .pollInterval(Duration.ofSeconds(1))
+                    .until(() -> {
+                        Clients.done(producer.send(new ProducerRecord<>(TOPIC, KEY, new byte[1])));
+                        return read(TOPIC).get(0).offset() > 0;
+                    });
         }
         assertComplete();
     }
@@ -62,11 +66,14 @@ record Archive(Site site) {
         AlterConfigsRequest request = new AlterConfigsRequest.Builder(
                         Map.of(
                                 new ConfigResource(ConfigResource.Type.TOPIC, TOPIC),
-                                new AlterConfigsRequest.Config(List.of(new AlterConfigsRequest.ConfigEntry(name, value)))),
+                                new AlterConfigsRequest.Config(
+                                        List.of(new AlterConfigsRequest.ConfigEntry(name, value)))),
                         false)
                 .build();
         try (RawRequests requests = new RawRequests(site.cluster.node(1))) {
-            assertThat(requests.ask(ApiKeys.ALTER_CONFIGS, request, AlterConfigsResponse.class).errors().values())
+            assertThat(requests.ask(ApiKeys.ALTER_CONFIGS, request, AlterConfigsResponse.class)
+                            .errors()
+                            .values())
                     .allMatch(ApiError::isSuccess);
         }
     }

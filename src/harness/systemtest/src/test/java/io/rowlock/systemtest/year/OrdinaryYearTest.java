@@ -1,10 +1,10 @@
 package io.rowlock.systemtest.year;
 
-import io.rowlock.systemtest.process.ServerProcess;
-import io.rowlock.systemtest.process.RowlockProcess;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.systemtest.Clients;
+import io.rowlock.systemtest.process.RowlockProcess;
+import io.rowlock.systemtest.process.ServerProcess;
 import io.rowlock.testkit.tier.SafetyTier;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -37,7 +37,8 @@ class OrdinaryYearTest extends Year {
         payments.send(20);
         for (String group : List.of("paused", "console-consumer-1")) {
             Clients.done(site.admin
-                    .alterConsumerGroupOffsets(group, Map.of(new TopicPartition(Site.TOPIC, 0), new OffsetAndMetadata(0)))
+                    .alterConsumerGroupOffsets(
+                            group, Map.of(new TopicPartition(Site.TOPIC, 0), new OffsetAndMetadata(0)))
                     .all());
         }
         site.metadata.own(
@@ -321,7 +322,8 @@ class OrdinaryYearTest extends Year {
                 assertThat(Clients.pollCount(stock, 1_010)).hasSize(1_010);
             }
         } finally {
-            site.rowlock("cluster config --delete-config log.retention.ms --yes").expectSuccess();
+            site.rowlock("cluster config --delete-config log.retention.ms --yes")
+                    .expectSuccess();
             Clients.done(site.admin.deleteTopics(List.of(topic)).all());
         }
     }

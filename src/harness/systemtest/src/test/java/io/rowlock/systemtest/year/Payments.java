@@ -61,7 +61,8 @@ final class Payments {
 
     /** Sends payments to partition 0 as the clients do whose default is {@code acks=1}. */
     void sendWithAcksOne(int count) {
-        try (Producer<byte[], byte[]> producer = Clients.producer(site.cluster, Map.of("acks", "1", "enable.idempotence", false))) {
+        try (Producer<byte[], byte[]> producer =
+                Clients.producer(site.cluster, Map.of("acks", "1", "enable.idempotence", false))) {
             send(producer, numbers(count, 1), number -> 0);
         }
     }

@@ -93,8 +93,8 @@ final class Site implements AutoCloseable {
     void createTopic(String name, int partitions) {
         Wait.await("all nodes know of a deletion")
                 .ignoreExceptionsMatching(e -> e.getCause() instanceof TopicExistsException)
-                .untilAsserted(() ->
-                        Clients.done(admin.createTopics(List.of(new NewTopic(name, Optional.of(partitions), Optional.empty())))
+                .untilAsserted(() -> Clients.done(
+                        admin.createTopics(List.of(new NewTopic(name, Optional.of(partitions), Optional.empty())))
                                 .all()));
     }
 
@@ -109,7 +109,8 @@ final class Site implements AutoCloseable {
     }
 
     int leader() {
-        return cluster.query("SELECT leader FROM rowlock.v_partitions WHERE topic = 'payments' AND partition = 0").get(0);
+        return cluster.query("SELECT leader FROM rowlock.v_partitions WHERE topic = 'payments' AND partition = 0")
+                .get(0);
     }
 
     /** Gives partition 0 another leader, and returns its epoch. */

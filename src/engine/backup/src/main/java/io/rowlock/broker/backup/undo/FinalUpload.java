@@ -50,7 +50,7 @@ final class FinalUpload {
     private final long published;
 
     private final List<TopicInfo> topics;
-    private final Predicate<String> isForced;
+    private final Predicate<TopicInfo> isForced;
     private final Map<PartitionId, UploadedPartition> offers = new ConcurrentHashMap<>();
 
     /** By topic id, what its written object lacks. */
@@ -65,9 +65,13 @@ final class FinalUpload {
      */
     record Result(List<Loss> losses, Map<UUID, String> waiting) {}
 
-    /** @param isForced whether the topic of that name may be deleted without its last records */
+    /** @param isForced whether the topic may be deleted without its last records */
     FinalUpload(
-            BucketContext node, PeerRequests peers, Manifest base, List<TopicInfo> topics, Predicate<String> isForced) {
+            BucketContext node,
+            PeerRequests peers,
+            Manifest base,
+            List<TopicInfo> topics,
+            Predicate<TopicInfo> isForced) {
         this.isForced = isForced;
         this.node = node;
         this.peers = peers;
@@ -84,8 +88,8 @@ final class FinalUpload {
                 .thenCompose(over -> {
                     uploading = false;
                     List<TopicInfo> ready = topics.stream()
-                            .filter(topic -> isForced.test(topic.name())
-                                    || partitions(topic).allMatch(this::isSettled))
+                            .filter(topic ->
+                                    isForced.test(topic) || partitions(topic).allMatch(this::isSettled))
                             .toList();
                     return Stages.forEach(ready, topic -> write(topic, 3));
                 });
@@ -97,7 +101,7 @@ final class FinalUpload {
         List<Loss> losses = new ArrayList<>();
         Map<UUID, String> waiting = new HashMap<>();
         for (TopicInfo topic : topics) {
-            if (isForced.test(topic.name()) || written.containsKey(topic.id())) {
+            if (isForced.test(topic) || written.containsKey(topic.id())) {
                 lossOf(topic).forEach(losses::add);
             } else {
                 waiting.put(

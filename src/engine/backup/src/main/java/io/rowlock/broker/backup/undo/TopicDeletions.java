@@ -73,8 +73,12 @@ public final class TopicDeletions {
     }
 
     static boolean isBackedUp(Map<String, String> configs) {
-        return TieringConfigs.isEnabled(configs)
-                || !Boolean.parseBoolean(configs.get(TieringConfigs.COPY_DISABLE.name()));
+        return TieringConfigs.isEnabled(configs) || !isCopyDisabled(configs);
+    }
+
+    /** Such a topic uploads nothing more, so its deletion would wait for ever. */
+    private static boolean isCopyDisabled(Map<String, String> configs) {
+        return Boolean.parseBoolean(configs.get(TieringConfigs.COPY_DISABLE.name()));
     }
 
     /** Finishes the deletions that other nodes have left behind. */
@@ -103,7 +107,8 @@ public final class TopicDeletions {
                                     peers,
                                     manifests.last(),
                                     marked,
-                                    name -> ContinuationConfigs.lists(forced, name))
+                                    topic -> ContinuationConfigs.lists(forced, topic.name())
+                                            || isCopyDisabled(topic.configs()))
                             .run();
                 })
                 .thenCompose(

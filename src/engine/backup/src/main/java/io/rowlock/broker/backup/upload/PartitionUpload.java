@@ -10,6 +10,7 @@ import io.rowlock.broker.backup.state.BucketContext;
 import io.rowlock.broker.backup.state.LogComparison;
 import io.rowlock.broker.backup.state.ManifestCache;
 import io.rowlock.broker.cluster.image.PartitionId;
+import io.rowlock.broker.cluster.link.LinkedTopic;
 import io.rowlock.broker.partition.Partition;
 import io.rowlock.broker.partition.PartitionView;
 import io.rowlock.broker.partition.remote.RemoteConfig;
@@ -210,7 +211,9 @@ final class PartitionUpload {
         flush.finishAt(view.lastStableOffset());
         startIfDue();
         PartitionIndex index = pending.progress().index();
-        long end = view.leaderLog().endOffset();
+        // A deleted mirror topic copies no further markers, so its open transactions never end. Its source has those
+        // records.
+        long end = isMirror() ? view.lastStableOffset() : view.leaderLog().endOffset();
         return new UploadedPartition()
                 .setTopicId(id().topicId())
                 .setIndex(id().index())
@@ -223,6 +226,11 @@ final class PartitionUpload {
                 .setLosses(pending.losses())
                 .setDamage(describeDamage(view))
                 .setProblem(partition.settings().remote().copyDisabled() ? "remote.log.copy.disable is set" : problem);
+    }
+
+    private boolean isMirror() {
+        LinkedTopic link = partition.settings().link();
+        return link != null && link.state() == LinkedTopic.State.COPYING;
     }
 
     private @Nullable String describeDamage(PartitionView view) {

@@ -6,6 +6,7 @@ import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.image.PartitionInfo;
 import io.rowlock.broker.cluster.loss.Loss;
 import io.rowlock.broker.cluster.loss.OffsetGap;
+import io.rowlock.broker.cluster.store.MovedReplica;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -32,6 +33,7 @@ final class ElectionLosses {
         boolean leavesGaps = tx.entries().get(FeatureLevels.FINALIZED).isEnabled(Feature.SAFE_DEFAULTS);
         if (leavesGaps) {
             storeGaps(tx, rows);
+            MovedReplica.keepDirectoriesOf(tx.entries(), partitions);
         }
         String remedy = leavesGaps
                 ? " New records continue above their offsets."

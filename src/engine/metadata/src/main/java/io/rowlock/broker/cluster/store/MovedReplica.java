@@ -68,6 +68,15 @@ public record MovedReplica(int nodeId, PartitionId partition) {
         entries.update(STORED, rows, Set.of());
     }
 
+    /** After an election that may have lost records, a former replica can be the last to have them. */
+    public static void keepDirectoriesOf(EntryEditor entries, Set<PartitionId> partitions) {
+        remove(
+                entries,
+                entries.get(STORED).keySet().stream()
+                        .filter(each -> partitions.contains(each.partition()))
+                        .toList());
+    }
+
     public static void remove(EntryEditor entries, Collection<MovedReplica> replicas) {
         entries.update(STORED, Map.of(), replicas.stream().map(KEY::encode).collect(Collectors.toSet()));
     }

@@ -113,6 +113,9 @@ public record DeletedName(
     /** Beyond the limit, it forgets the oldest deletions. */
     public static void store(EntryEditor entries, Collection<DeletedName> names) {
         entries.update(STORED, VALUE.encodeAll(names), Set.of());
+        if (entries.get(STORED).size() <= STORED_MAX) {
+            return;
+        }
         remove(
                 entries,
                 entries.get(STORED).values().stream()

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.image.PartitionInfo;
+import io.rowlock.broker.cluster.loss.OffsetGap;
 import io.rowlock.testkit.wait.Wait;
 import java.util.List;
 import java.util.Map;
@@ -58,6 +59,35 @@ public abstract class DirectoryContract extends LeaderIsolationContract {
         assertThat(before.apply(Wait.result(store().changesSince(before.version())))
                         .topics())
                 .containsExactlyElementsOf(image().topics());
+    }
+
+    @Test
+    void anUncleanElectionLeavesAGapAboveTheReportedOffsets() {
+        join(1);
+        PartitionId id = create(1);
+        Wait.result(store().reportProgress(List.of(new PartitionProgress(id.topicId(), id.index(), 0, 0, 500, 0))));
+        restartWithoutVolume(1);
+        electUncleanly(id);
+        OffsetGap gap =
+                Objects.requireNonNull(image().entries().get(OffsetGap.STORED).get(id));
+        assertThat(gap.nextOffset(0, -1)).isEqualTo(500 + OffsetGap.MARGIN);
+        assertThat(gap.nextOffset(700, 0)).as("beyond an outdated report").isEqualTo(700 + OffsetGap.MARGIN);
+        assertThat(gap.nextOffset(gap.floor(), now(id).leaderEpoch()))
+                .as("only once")
+                .isEqualTo(gap.floor());
+    }
+
+    @Test
+    void aReplicaThatMovedWhileItsNodeWasDownIsObsoleteUntilRecordsAreLost() {
+        join(1, 2);
+        PartitionId id = create(1, 2);
+        Wait.result(store().releaseLease(2, epoch(2)));
+        Wait.result(leadership().reassign(Map.of(id, new Reassignment(List.of(1), true))));
+        assertThat(new MovedReplica(2, id).isObsolete(image())).isTrue();
+
+        restartWithoutVolume(1);
+        electUncleanly(id);
+        assertThat(new MovedReplica(2, id).isObsolete(image())).isFalse();
     }
 
     @Test
