@@ -20,6 +20,7 @@ class TopicCommandTest extends OnOneNode {
         assertThat(run("topic create orders -p 2 -c retention.ms=60000 -c cleanup.policy=compact,delete"))
                 .isEqualTo("Created the topic orders.\n");
         command().input("a\nb\n").run("produce orders -p 1 -k key");
+        run("cluster config --config added.partitions.compacted.topics=orders --yes");
         run("topic alter orders --partitions 3 --config segment.ms=3600000 --delete-config retention.ms --yes");
 
         assertThat(run("topic describe orders")).isEqualTo("""

@@ -295,11 +295,7 @@ class TopicRestoreScenariosTest {
 
     @Test
     void aForcedDeletionDuringAnOutageOfTheBucketReportsWhatItLoses() {
-        Wait.result(site.store()
-                .alterConfigs(List.of(new ConfigChange(
-                        new ConfigResource.AllNodes(),
-                        (configs, overrides) ->
-                                new ConfigChange.Decision.Replace(Map.of("delete.topic.force", ORDERS))))));
+        site.alter("", "delete.topic.force", ORDERS);
         site.advance(20);
         site.bucket.setFailures(site.node, 1_000);
         site.produce(ORDERS, null, record("b"));
@@ -333,12 +329,13 @@ class TopicRestoreScenariosTest {
 
         assertThat(topics.restore(request()).partitions().get(0).startOffset()).isOne();
         site.produce(ORDERS, null, record("b"));
-        assertThat(site.read(ORDERS, 0, 1)).isEqualTo(Map.of(1L, "b="));
+        assertThat(site.read(ORDERS, 0, 2)).isEqualTo(Map.of(2L, "b="));
     }
 
     /** The upload ends at the open transaction, and so before the markers of the other two. */
     @Test
     void transactionsKeepTheirOutcomesWithoutTheirMarkers() {
+        site.alter("", "delete.topic.force", ORDERS);
         List<EndTxnRequest> ends = List.of(begin("aborted"), begin("committed").setCommitted(true));
         EndTxnRequest open = begin("open");
         ends.forEach(end -> site.call(5, end, EndTxnResponse.class, response -> response.errorCode() == 0));

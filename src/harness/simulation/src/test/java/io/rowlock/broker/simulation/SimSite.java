@@ -1,5 +1,7 @@
 package io.rowlock.broker.simulation;
 
+import io.rowlock.protocol.message.ListOffsetsResponse;
+import io.rowlock.protocol.message.ListOffsetsRequest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.buffer.Unpooled;
@@ -244,8 +246,21 @@ public final class SimSite {
 
     public List<String> read(String topic) {
         return topic(topic).partitions().stream()
-                .flatMap(each -> read(topic, each.index(), 0).values().stream())
+                .flatMap(each -> read(topic, each.index(), logStart(topic, each.index())).values().stream())
                 .toList();
+    }
+
+    /** A re-created topic begins above 0. */
+    private long logStart(String topic, int index) {
+        var request = new ListOffsetsRequest()
+                .setReplicaId(-1)
+                .setTopics(List.of(new ListOffsetsRequest.ListOffsetsTopic()
+                        .setName(topic)
+                        .setPartitions(List.of(new ListOffsetsRequest.ListOffsetsPartition()
+                                .setPartitionIndex(index)
+                                .setTimestamp(-2)))));
+        return call(5, request, ListOffsetsResponse.class, response -> response.topics().get(0).partitions().get(0).errorCode() == 0)
+                .topics().get(0).partitions().get(0).offset();
     }
 
     /** Sets one setting of a topic, or of all nodes if the topic is empty. */

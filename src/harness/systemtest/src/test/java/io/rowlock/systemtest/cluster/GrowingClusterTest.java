@@ -107,7 +107,7 @@ class GrowingClusterTest {
         awaitReplicas("meanwhile", 3);
         awaitReplicas(TOPIC, 3);
 
-        rowlock("cluster drain 2 --yes");
+        rowlock("cluster drain 2");
         awaitReplicas(TOPIC, 2);
         rowlock("cluster scale 1");
         awaitReplicas(TOPIC, 1);

@@ -78,8 +78,9 @@ public class CompatibilityTest {
         assumeTrue(Target.current() == Target.ROWLOCK, "the page is about Rowlock");
         try (Admin admin = Clients.admin(server)) {
             // A node lists the settings of schema validation only where a topic sets them.
+            // The default of min.insync.replicas needs three replicas, and this topic has one.
             Map<String, String> schemaDefaults = TopicConfigs.all().stream()
-                    .filter(setting -> TopicConfigs.isRowlocks(setting.name()))
+                    .filter(setting -> TopicConfigs.isRowlocks(setting.name()) || setting.equals(TopicConfigs.MIN_INSYNC_REPLICAS))
                     .collect(Collectors.toMap(Setting::name, setting -> String.valueOf(setting.defaultValue())));
             String topic = Clients.topic(server, "compatibility", 1, schemaDefaults);
             String table = topicSettings(settings(admin, ConfigResource.Type.TOPIC, topic));
