@@ -1,7 +1,5 @@
 package io.rowlock.broker.simulation;
 
-import io.rowlock.protocol.message.ListOffsetsResponse;
-import io.rowlock.protocol.message.ListOffsetsRequest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.buffer.Unpooled;
@@ -36,6 +34,8 @@ import io.rowlock.protocol.message.FetchRequest;
 import io.rowlock.protocol.message.FetchResponse;
 import io.rowlock.protocol.message.IncrementalAlterConfigsRequest;
 import io.rowlock.protocol.message.IncrementalAlterConfigsResponse;
+import io.rowlock.protocol.message.ListOffsetsRequest;
+import io.rowlock.protocol.message.ListOffsetsResponse;
 import io.rowlock.protocol.message.OffsetCommitRequest;
 import io.rowlock.protocol.message.ProduceRequest;
 import io.rowlock.protocol.message.ProduceRequest.PartitionProduceData;
@@ -259,8 +259,16 @@ public final class SimSite {
                         .setPartitions(List.of(new ListOffsetsRequest.ListOffsetsPartition()
                                 .setPartitionIndex(index)
                                 .setTimestamp(-2)))));
-        return call(5, request, ListOffsetsResponse.class, response -> response.topics().get(0).partitions().get(0).errorCode() == 0)
-                .topics().get(0).partitions().get(0).offset();
+        return call(
+                        5,
+                        request,
+                        ListOffsetsResponse.class,
+                        response -> response.topics().get(0).partitions().get(0).errorCode() == 0)
+                .topics()
+                .get(0)
+                .partitions()
+                .get(0)
+                .offset();
     }
 
     /** Sets one setting of a topic, or of all nodes if the topic is empty. */

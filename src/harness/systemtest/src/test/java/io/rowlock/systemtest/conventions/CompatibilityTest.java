@@ -80,7 +80,8 @@ public class CompatibilityTest {
             // A node lists the settings of schema validation only where a topic sets them.
             // The default of min.insync.replicas needs three replicas, and this topic has one.
             Map<String, String> schemaDefaults = TopicConfigs.all().stream()
-                    .filter(setting -> TopicConfigs.isRowlocks(setting.name()) || setting.equals(TopicConfigs.MIN_INSYNC_REPLICAS))
+                    .filter(setting ->
+                            TopicConfigs.isRowlocks(setting.name()) || setting.equals(TopicConfigs.MIN_INSYNC_REPLICAS))
                     .collect(Collectors.toMap(Setting::name, setting -> String.valueOf(setting.defaultValue())));
             String topic = Clients.topic(server, "compatibility", 1, schemaDefaults);
             String table = topicSettings(settings(admin, ConfigResource.Type.TOPIC, topic));

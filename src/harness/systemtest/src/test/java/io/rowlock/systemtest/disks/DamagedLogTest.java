@@ -92,7 +92,9 @@ class DamagedLogTest {
                             .values())
                     .containsExactly(Optional.empty());
         }
-        assertThat(send(topic, 0, "again", 60_000)).as("above the offsets of the lost records").isGreaterThan(3);
+        assertThat(send(topic, 0, "again", 60_000))
+                .as("above the offsets of the lost records")
+                .isGreaterThan(3);
         assertThat(values(new TopicPartition(topic, 0))).containsExactly("value-0", "again");
         assertThat(values(new TopicPartition(topic, 1))).containsExactly("value-0", "value-1", "value-2", "served");
     }

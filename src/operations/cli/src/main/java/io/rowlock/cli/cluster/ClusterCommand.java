@@ -126,10 +126,12 @@ public final class ClusterCommand extends ClientCommand {
         ReplicaMover mover = options.mover(session, terminal);
         Supplier<MovePlan> planner = () -> MovePlan.make(session, drained, options.allowFewerRacks);
         MovePlan plan = planner.get();
-        long lowered = plan.moves().stream().filter(move -> move.to().size() < move.from().size()).count();
+        long lowered = plan.moves().stream()
+                .filter(move -> move.to().size() < move.from().size())
+                .count();
         if (lowered > 0) {
-            terminal.note("Too few nodes remain, so the replication factor falls for " + Output.count(lowered, "partition")
-                    + ". It rises again when a node joins.");
+            terminal.note("Too few nodes remain, so the replication factor falls for "
+                    + Output.count(lowered, "partition") + ". It rises again when a node joins.");
         }
         if (drained.isEmpty() && !plan.state().cordoned().isEmpty()) {
             terminal.note("The nodes " + plan.state().cordoned()
