@@ -62,6 +62,10 @@ public final class OvertakenFetches {
     /** A client that repeats its fetch causes at most one query for each topic in this time. */
     private static final Duration READING_TIME = Duration.ofMillis(500);
 
+    /** An incremental fetch omits a partition whose offset has not changed, as after a consumer's pause. */
+    private static final long OMITTED = -1;
+
+    /** @param offset that of the fetch, or {@link #OMITTED} */
     private record Miss(TopicInfo topic, int index, long offset, long logStart) {}
 
     private record Key(String topic, int index) {}
@@ -170,6 +174,13 @@ public final class OvertakenFetches {
                 }
             }
         }
+        for (PartitionId omitted : failed) {
+            TopicInfo topic = topic(omitted.topicId(), "");
+            long start = topic == null ? -1 : logStart(topic, omitted.index());
+            if (topic != null && start > 0) {
+                misses.add(new Miss(topic, omitted.index(), OMITTED, start));
+            }
+        }
         return misses;
     }
 
@@ -253,12 +264,15 @@ public final class OvertakenFetches {
         Long committed = consumer.offsets().get(miss.index());
         return committed != null
                 && consumer.isPermanentGroup()
-                && (committed == miss.offset() || (consumer.active() && committed < miss.offset()));
+                && (miss.offset() == OMITTED
+                        ? committed < miss.logStart()
+                        : committed == miss.offset() || (consumer.active() && committed < miss.offset()));
     }
 
     private static Optional<Assessment.Skipped> unlisted(Miss miss, ConsumerProgress consumer, @Nullable Mark mark) {
         boolean isCurrent = mark != null && Objects.equals(consumer.offsets().get(miss.index()), mark.offset());
-        long first = mark != null && isCurrent ? Math.max(miss.offset(), mark.nextRecord()) : miss.offset();
+        long position = Math.max(miss.offset(), consumer.offsets().getOrDefault(miss.index(), OMITTED));
+        long first = mark != null && isCurrent ? Math.max(position, mark.nextRecord()) : position;
         // Before the first survey, a single deleted offset was most likely the marker of the last transaction.
         boolean isLoss = miss.logStart() - first > (isCurrent ? 0 : 1);
         return isLoss && (mark == null || !mark.lost())

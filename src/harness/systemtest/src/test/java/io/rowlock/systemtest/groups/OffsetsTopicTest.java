@@ -121,13 +121,16 @@ class OffsetsTopicTest {
         long end = Clients.get(
                         admin.listOffsets(Map.of(only, OffsetSpec.latest())).partitionResult(only))
                 .offset();
+        long start = Clients.get(
+                        admin.listOffsets(Map.of(only, OffsetSpec.earliest())).partitionResult(only))
+                .offset();
         String printed = KafkaTool.run(
                         "org.apache.kafka.tools.consumer.ConsoleConsumer",
                         "--bootstrap-server=" + cluster.bootstrap(),
                         "--topic=" + TOPIC,
                         "--partition=0",
                         "--offset=earliest",
-                        "--max-messages=" + end,
+                        "--max-messages=" + (end - start),
                         "--formatter=org.apache.kafka.tools.consumer.OffsetsMessageFormatter")
                 .expectSuccess()
                 .out();

@@ -254,10 +254,13 @@ class ConsumersTest {
         commit("paused", topic, 10);
         commit("strict", topic, 10);
         try (KafkaConsumer<String, String> paused = stockConsumer("paused", topic, Map.of("fetch.max.wait.ms", 0))) {
-            Wait.await("an assignment")
+            // The fetch after the pause is then an incremental one, which does not name the partition.
+            Wait.await("a fetch session")
                     .pollInSameThread()
                     .until(() -> paused.poll(Duration.ofMillis(100)).isEmpty()
-                            && !paused.assignment().isEmpty());
+                            && paused.metrics().entrySet().stream()
+                                    .anyMatch(each -> each.getKey().name().equals("fetch-total")
+                                            && (double) each.getValue().metricValue() >= 3));
             paused.pause(paused.assignment());
             paused.poll(Duration.ofMillis(100));
             cluster.run("SELECT rowlock.produce('" + topic + "', 'k' || i, '1') FROM generate_series(1, 10) AS i");
