@@ -49,7 +49,7 @@ final class Assessment {
     /** Offsets that were deleted before the consumer committed them. The end is exclusive. */
     record Skipped(int partition, long first, long end) {}
 
-    /** @param skipped what this survey has found to be lost, and what the consumer has now passed of earlier losses */
+    /** @param skipped what this survey has found to be lost */
     record Result(ConsumerStatus status, List<Skipped> skipped, boolean temporary) {}
 
     /** @param elapsedMillis since the previous status. 0 for a survey that is not stored */
@@ -163,7 +163,7 @@ final class Assessment {
     private void add(int index, @Nullable PartitionInspection before, @Nullable Inspected after) {
         Long offset = progress.offsets().get(index);
         Mark last = previousMarks.get(index);
-        if (offset != null && last != null && last.lost() && offset >= last.deletedEnd()) {
+        if (progress.isTemporary() && offset != null && last != null && last.lost() && offset >= last.deletedEnd()) {
             skipped.add(new Skipped(index, last.nextRecord(), last.deletedEnd()));
         }
         long from = offsetToInspect(progress, previous, index);
@@ -194,11 +194,15 @@ final class Assessment {
         }
     }
 
-    /** Nobody returns to a temporary group, so its loss counts only if it skips the records. */
+    /**
+     * Lists each lost offset once, so that an acknowledged loss does not return. Nobody returns to a temporary group, so its loss counts
+     * only if it skips the records.
+     */
     private void put(int index, @Nullable Mark last, Mark mark) {
         marks.put(index, mark);
-        if (mark.lost() && (last == null || !last.lost()) && !progress.isTemporary()) {
-            skipped.add(new Skipped(index, mark.nextRecord(), mark.deletedEnd()));
+        long first = last != null && last.lost() ? Math.max(mark.nextRecord(), last.deletedEnd()) : mark.nextRecord();
+        if (mark.lost() && first < mark.deletedEnd() && !progress.isTemporary()) {
+            skipped.add(new Skipped(index, first, mark.deletedEnd()));
         }
     }
 

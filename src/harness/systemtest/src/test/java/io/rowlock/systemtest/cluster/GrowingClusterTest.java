@@ -54,11 +54,10 @@ class GrowingClusterTest {
     @BeforeEach
     void growUnderLoad() {
         assumeTrue(Target.current() == Target.ROWLOCK);
-        cluster = RowlockCluster.direct(
-                TestServers.freshHome("growing"),
-                3,
-                TestServers.nodeOptions(),
-                id -> Map.of("rowlock.node-id", Integer.toString(id - 1)));
+        cluster = RowlockCluster.direct(TestServers.freshHome("growing"), 3, TestServers.nodeOptions(), id -> Map.of());
+        for (int id = 0; id < 3; id++) {
+            node(id).set("rowlock.node-id", Integer.toString(id));
+        }
         node(0).start();
         writer.start();
         awaitProgress();
