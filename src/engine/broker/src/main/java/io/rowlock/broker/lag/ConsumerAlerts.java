@@ -103,7 +103,7 @@ final class ConsumerAlerts {
                     AlertKind.CONSUMER_OVERTAKEN,
                     topic,
                     consumer,
-                    "has lost " + ConsumerLosses.count(consumer.lostRecords()) + " to retention or a trim");
+                    "has lost " + ConsumerLosses.countLost(consumer.lostRecords()) + " to retention or a trim");
         } else if (staysNearRetention(consumer, before, now)) {
             add(AlertKind.CONSUMER_NEAR_RETENTION, topic, consumer, nearRetention(consumer.lag(), now));
         } else if (hasHung(consumer, stallMillis, now)) {

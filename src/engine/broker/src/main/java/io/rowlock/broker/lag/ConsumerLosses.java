@@ -3,6 +3,7 @@ package io.rowlock.broker.lag;
 import io.rowlock.broker.cluster.MetadataAccess;
 import io.rowlock.broker.cluster.loss.AffectedNames;
 import io.rowlock.broker.cluster.loss.Loss;
+import io.rowlock.broker.cluster.loss.OffsetGap;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -47,7 +48,7 @@ final class ConsumerLosses {
     static Loss ofDeleted(String group, String topic, List<Assessment.Skipped> ranges) {
         long records =
                 ranges.stream().mapToLong(each -> each.end() - each.first()).sum();
-        String event = "A consumer has lost " + count(records) + " of topic " + topic
+        String event = "A consumer has lost " + countLost(records) + " of topic " + topic
                 + " that retention or a trim had deleted before its commit";
         return of(group, topic, event, ranges);
     }
@@ -55,6 +56,11 @@ final class ConsumerLosses {
     /** Clients choose the names, so they must not control an operator's terminal. */
     static String printable(String name) {
         return name.replaceAll("\\p{Cc}", " ");
+    }
+
+    /** So many offsets may include those that a partition has left out after an election. */
+    static String countLost(long offsets) {
+        return (offsets >= OffsetGap.MARGIN ? "up to " : "") + count(offsets);
     }
 
     static String count(long records) {

@@ -405,7 +405,7 @@ class ConsumerScenariosTest {
 
         site.advance(40);
         assertThat(site.start(TOPIC)).isZero();
-        assertThat(site.alter(TOPIC, "retention.ms", "20000")).isEqualTo(ErrorCode.NONE);
+        assertThat(site.alter(TOPIC, "retention.ms", "10000")).isEqualTo(ErrorCode.NONE);
         site.advance(5);
 
         assertThat(site.start(TOPIC)).isOne();

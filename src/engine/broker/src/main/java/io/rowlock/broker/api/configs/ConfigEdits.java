@@ -82,12 +82,22 @@ final class ConfigEdits {
                 TieringRules.checkOutagePolicy(next, features.isEnabled(Feature.RECOVERY));
                 SchemaConfigs.checkAvailable(current, next, features.isEnabled(Feature.SCHEMA_VALIDATION));
                 TieringRules.check(current, next, broker, features.isEnabled(Feature.OBJECT_STORAGE));
-                return new Replace(DeletionProtection.withoutStaleMarks(HiddenConfig.withSettings(
-                        current, InactiveTopicConfigs.toStore(next, features.isEnabled(Feature.TOPIC_CONFIGS)))));
+                return new Replace(DeletionProtection.withoutStaleMarks(
+                        HiddenConfig.withSettings(
+                                current, InactiveTopicConfigs.toStore(next, features.isEnabled(Feature.TOPIC_CONFIGS))),
+                        name -> sets(alteration, name)));
             } catch (InvalidSettingException e) {
                 return new Reject(ErrorCode.INVALID_CONFIG, String.valueOf(e.getMessage()));
             }
         };
+    }
+
+    /** A tool that replaces all settings repeats the values that it has read, so that is no choice. */
+    private static boolean sets(ConfigAlteration alteration, String name) {
+        return !alteration.replacesAll()
+                && alteration.ops().stream()
+                        .anyMatch(op ->
+                                op.operation() == ConfigOp.SET && op.name().equals(name));
     }
 
     /**

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -64,11 +65,11 @@ public final class DeletionProtection {
         return value != null && (inherited == null || !value.equals(inherited.get(configs)));
     }
 
-    /** Forgets that a limit was inherited once it has another value, so that a later return to that value counts as chosen. */
-    public static Map<String, String> withoutStaleMarks(Map<String, String> configs) {
+    /** Forgets that a limit was inherited once it has another value, or a user has set it. */
+    public static Map<String, String> withoutStaleMarks(Map<String, String> configs, Predicate<String> wasSet) {
         Map<String, String> next = new TreeMap<>(configs);
         INHERITED.forEach((name, mark) -> {
-            if (!Objects.equals(configs.get(name), mark.get(configs))) {
+            if (wasSet.test(name) || !Objects.equals(configs.get(name), mark.get(configs))) {
                 next.remove(mark.key());
             }
         });

@@ -22,11 +22,13 @@ public final class ConsumedOffset {
         released = false;
     }
 
+    /** Also ends a release, or records would no longer wait for as long as the progress is unknown. */
     public void forget() {
         reading = null;
+        released = false;
     }
 
-    /** Lets records wait only for the named consumers, until the progress is read again. */
+    /** Lets records wait only for the named consumers, until the next attempt to read the progress. */
     public void release() {
         released = true;
     }
