@@ -499,6 +499,9 @@ public final class SimOutbox {
 
     @Override
     public String toString() {
-        return name + ": " + rows.size() + " rows, batches for " + batches.keySet() + ", " + lease;
+        Map<String, Integer> lanes = new TreeMap<>();
+        rows.values().forEach(row -> lanes.merge(Objects.toString(row.lane(), "main"), 1, Integer::sum));
+        return name + ": rows in " + lanes + ", parked " + parked.keySet() + ", batches for " + batches.keySet() + ", "
+                + lease;
     }
 }

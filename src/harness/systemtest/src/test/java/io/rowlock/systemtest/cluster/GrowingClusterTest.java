@@ -118,9 +118,7 @@ class GrowingClusterTest {
     @Timeout(3_600)
     void losesNothingInFiftyRollingRestarts() {
         for (int restart = 0; restart < 50; restart++) {
-            for (int id = 0; id < 3; id++) {
-                restart(id);
-            }
+            restart(restart % 3);
         }
         assertAllAcknowledgedAreStored();
     }

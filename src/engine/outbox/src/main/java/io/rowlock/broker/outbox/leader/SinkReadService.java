@@ -4,6 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.rowlock.broker.outbox.source.PositionEpoch;
 import io.rowlock.broker.partition.FetchVisibility;
+import io.rowlock.broker.partition.GapBatches;
 import io.rowlock.broker.partition.Partition;
 import io.rowlock.broker.partition.PartitionLookup;
 import io.rowlock.broker.partition.PartitionView;
@@ -166,7 +167,8 @@ public final class SinkReadService implements PeerService<SinkReadRequest, SinkR
             if (!batch.hasValidCrc()) {
                 throw new IOException("the batch at offset " + batch.baseOffset() + " fails its CRC check");
             }
-            if (batch.baseOffset() > result.nextOffset() || batch.count() <= batch.lastOffsetDelta()) {
+            boolean lacksRecords = batch.count() <= batch.lastOffsetDelta() && !GapBatches.isGap(batch);
+            if (batch.baseOffset() > result.nextOffset() || lacksRecords) {
                 result.setCompacted(true);
             }
             result.setNextOffset(batch.nextOffset()).setLastEpoch(batch.partitionLeaderEpoch());

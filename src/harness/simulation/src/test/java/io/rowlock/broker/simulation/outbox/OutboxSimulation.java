@@ -42,6 +42,7 @@ public final class OutboxSimulation extends SeededSimulation {
         workload.finish();
         for (int seconds = 0; !workload.hasConverged(cluster.topicInfo()); seconds++) {
             if (seconds > 90) {
+                workload.checkNoDuplicates(cluster.topicInfo());
                 throw new AssertionError(
                         "the outboxes are not empty 90 s after the last fault: " + world.outboxes + cluster);
             }

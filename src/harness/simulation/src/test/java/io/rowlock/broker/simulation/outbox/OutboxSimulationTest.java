@@ -81,7 +81,7 @@ class OutboxSimulationTest {
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = ';', textBlock = """
             a write keeps the token;         sink.SinkSession; environment.random().nextLong();               sink.token()
-            a write keeps the old positions; sink.SinkSession; plan.end();                                    plan.start()
+            a write keeps the old positions; sink.SinkSession; topicId(), plan.end();                         topicId(), plan.start()
             deleted records go unreported;   sink.SinkPlan;    before.nextOffset() < result.logStartOffset(); false
             a table keeps truncated records; sink.SinkPlan;    changes.cleared().merge(;                      new TreeMap<Integer, Long>().merge(
             """)

@@ -304,6 +304,18 @@ final class OutboxWorkload implements Invariant {
         topic.partitions().forEach(this::checkTables);
     }
 
+    /** For a run that does not converge. A relay that writes its rows again and again is one cause. */
+    void checkNoDuplicates(TopicInfo topic) {
+        for (PartitionInfo info : topic.partitions()) {
+            PartitionView leader = cluster.view(info.leader(), info.index());
+            if (leader != null && leader.status().isOpen()) {
+                TreeMap<Long, Long> log = new TreeMap<>();
+                read(leader, 0, log);
+                checkLog(info.index(), log.values(), new HashSet<>());
+            }
+        }
+    }
+
     /**
      * A sink skips what its leader has deleted. If that leader fails before it responds, the next one may still have those records.
      * A deletion does not excuse the records that a later leader has written at the same offsets.
