@@ -16,6 +16,7 @@ RUN echo 'rowlock:x:10001:' >> /etc/group \
 COPY --from=packaged /arranged/libraries /
 COPY --from=packaged /arranged/application /
 WORKDIR /opt/rowlock
+# On these addresses, the node starts only with a login for its clients, or with ROWLOCK_SECURITY_OPEN=true.
 ENV ROWLOCK_DATA_DIR=/var/lib/rowlock \
     ROWLOCK_LISTENERS_CLIENT_HOST=0.0.0.0 \
     ROWLOCK_LISTENERS_CLIENT_ADVERTISED_HOST=127.0.0.1 \
@@ -32,6 +33,6 @@ FROM node
 COPY --from=trained /tmp/node.aot /opt/rowlock/
 COPY docker/image/container.sh docker/image/healthy docker/image/start /opt/rowlock/bin/
 VOLUME /var/lib/rowlock
-EXPOSE 9092 9093 8080
+EXPOSE 9092 9093 8080 8443
 HEALTHCHECK --interval=10s --timeout=5s --start-period=2m CMD ["/opt/rowlock/bin/healthy"]
 ENTRYPOINT ["/opt/rowlock/bin/start"]

@@ -23,6 +23,8 @@ x-environment: &environment
   QUARKUS_DATASOURCE_JDBC_URL: jdbc:postgresql://postgresql:5432/rowlock
   QUARKUS_DATASOURCE_USERNAME: rowlock
   QUARKUS_DATASOURCE_PASSWORD: rowlock
+  # A trial: clients need no login, so all ports are published on loopback only.
+  ROWLOCK_SECURITY_OPEN: "true"
   # Taken from the shell. With true, the console opens at http://localhost:18080.
   ROWLOCK_HTTP_ALLOW_REMOTE:
   ROWLOCK_LISTENERS_EXTERNAL_HOST: 0.0.0.0

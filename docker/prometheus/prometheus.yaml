@@ -1,3 +1,4 @@
+# For the open cluster of compose.yaml. A secured cluster needs HTTPS and a login: see docs/manage/monitoring.md.
 global:
   scrape_interval: 15s
 rule_files:

@@ -56,6 +56,20 @@ class ComposeTest {
     }
 
     @Test
+    void theTrialIsOpenAndPublishedOnlyOnLoopback() throws IOException {
+        for (String node : List.of("rowlock-1", "rowlock-2", "rowlock-3")) {
+            JsonElement open = service(node).getAsJsonObject("environment").get("ROWLOCK_SECURITY_OPEN");
+            assertThat(open.getAsString()).isEqualTo("true");
+        }
+        for (String name : List.of("rowlock-1", "rowlock-2", "rowlock-3", "prometheus", "grafana")) {
+            for (JsonElement port : service(name).getAsJsonArray("ports")) {
+                assertThat(port.getAsString()).startsWith("127.0.0.1:");
+            }
+        }
+        assertThat(service("postgresql").has("ports")).isFalse();
+    }
+
+    @Test
     void mountedDirectoriesExist() throws IOException {
         for (String service : List.of("prometheus", "grafana")) {
             for (JsonElement each : service(service).getAsJsonArray("volumes")) {

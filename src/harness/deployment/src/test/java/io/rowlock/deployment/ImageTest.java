@@ -74,6 +74,7 @@ class ImageTest {
                                 "--network=none",
                                 "--hostname=" + name,
                                 "--add-host=" + name + ":127.0.0.1",
+                                "--env=ROWLOCK_SECURITY_OPEN=true",
                                 "--env=JDK_JAVA_OPTIONS=" + javaOptions));
     }
 
@@ -104,6 +105,9 @@ class ImageTest {
                 .isEqualTo(timeOf("/opt/rowlock/lib"));
         kcat("served", "one\ntwo\n", "-P", "-z", "zstd");
         assertThat(kcat("served", "", "-C", "-e", "-q")).isEqualTo("one\ntwo\n");
+
+        String modes = docker("exec", "served", "find", "/var/lib/rowlock", "-path", "*greetings*", "-printf", "%m ");
+        assertThat(modes.split(" ")).as("no rights for other users").allMatch(mode -> mode.endsWith("0"));
 
         docker("kill", "--signal=QUIT", "served");
         Wait.await("the JVM prints a thread dump")
@@ -138,6 +142,20 @@ class ImageTest {
                 "--help");
 
         assertThat(output).contains("create");
+    }
+
+    @Test
+    void aNodeWithoutALoginStartsOnlyByChoice() {
+        containers().run("undecided", List.of("--network=none", "--hostname=localhost"));
+        assertThat(docker("wait", "undecided")).isEqualTo("2");
+    }
+
+    @Test
+    void theHealthCheckFollowsTheAddressOfTheClientsListener() {
+        String host = "--env=ROWLOCK_LISTENERS_CLIENT_HOST=127.0.0.2";
+        containers().run("bound", List.of("--network=none", "--hostname=localhost", host));
+        containers().awaitHealthy("bound");
+        docker("stop", "--time=300", "bound");
     }
 
     @Test
