@@ -106,7 +106,7 @@ podLabels: {}
 podAnnotations: {}
 
 # Whether the pods name their user and group ids: true, false or "auto". OpenShift's restricted policy rejects that and assigns
-# its own, so "auto" omits them in a new installation on OpenShift.
+# its own, so "auto" omits them in a new installation on OpenShift. Without them, the platform must assign an fsGroup.
 fixedIds: auto
 
 # The time for a controlled shutdown, after which Kubernetes kills the node. From 3 nodes on, a node waits up to 40 s less
@@ -114,14 +114,14 @@ fixedIds: auto
 terminationGracePeriodSeconds: 120
 
 postgresql:
-  # bundled:        one server without a standby, in its own pod
+  # bundled:        one server without a standby, in its own pod; with security.enabled it uses the nodes' certificate
   # existing:       your own server, which the secret names
   # cloudnative-pg: a primary and standbys, run by the CloudNativePG operator, which also creates the secret
   # embedded:       inside the node's container and on its volume; only with "nodes: 1"
   mode: bundled
   # A secret with the keys host, port, dbname, username and password. CloudNativePG always uses this default name.
   secret: rowlock-db-app
-  # The query string of the JDBC URL, such as sslmode=require.
+  # The query string of the JDBC URL, such as sslmode=verify-full. With security.enabled and no sslmode, nodes require TLS.
   parameters: ""
   # Nodes read the password from the mounted secret, so that it can change without a restart.
   mountPassword: true
@@ -160,12 +160,14 @@ postgresql:
     storage:
       size: 20Gi
 
-# SASL_SSL and ACLs for clients. Without this, every client that reaches a node has full access.
 security:
-  enabled: false
+  # Required, so it has no default.
+  # true:  clients log in and ACLs apply, and traffic is encrypted, also between nodes and to PostgreSQL
+  # false: every client that reaches a node has full access, and no traffic is encrypted
+  # enabled: true
   # A secret with the keys username and password, for the first administrator.
   adminSecret: rowlock-admin
-  # A secret with the keys tls.crt and tls.key, from cert-manager or from you. Nodes reload it when it changes.
+  # A secret with the keys tls.crt, tls.key and ca.crt, from cert-manager or from you. Nodes reload it when it changes.
   tlsSecret: rowlock-tls
   # Lets pods log in with their service-account tokens: see docs/security/authentication.md#kubernetes-service-accounts.
   serviceAccounts:
@@ -186,16 +188,20 @@ http:
 
 # TLS between the nodes, which always authenticate each other.
 peerTls:
+  # auto:     with security.enabled, TLS with keys that the nodes create themselves
   # disabled: plaintext
-  # prepared: nodes listen in plaintext, and can connect to nodes that use TLS
-  # enabled:  TLS. On a running cluster, roll out "prepared" first, and also on the way back
-  mode: disabled
-  # A secret with the keys tls.crt, tls.key and ca.crt. The authority must sign nothing else, because host names are not verified.
+  # prepared: nodes listen in plaintext, and can connect to nodes that use the secret
+  # enabled:  TLS with the secret
+  mode: auto
+  # Only for "prepared" and "enabled". A secret with the keys tls.crt, tls.key and ca.crt.
+  # The authority must sign nothing else, because host names are not verified.
   secret: rowlock-peer-tls
 
 # A load balancer for each node, for clients outside Kubernetes. It has the same security as the clients' listener inside.
 external:
   enabled: false
+  # Allows load balancers whose clients do not log in, or send their passwords and records without TLS.
+  allowInsecure: false
   # Required. Node 0 advertises rowlock-0.<domain>:9094. external-dns creates these names, or you do.
   domain: ""
   # The client addresses that the load balancers admit.
@@ -206,6 +212,8 @@ external:
   # For each load balancer's Service.
   annotations: {}
 
+# Admits clients from this namespace, and from namespaces with the label rowlock-clients=allowed.
+# The bundled PostgreSQL admits the nodes, and what has the label rowlock-db-clients=allowed: a pod of this namespace, or a namespace.
 networkPolicy:
   enabled: true
   # Prometheus may scrape the nodes from this namespace.
@@ -216,5 +224,5 @@ monitoring:
   enabled: false
   # kube-prometheus-stack ignores both unless they have the label "release: <its release name>".
   labels: {}
-  # A Secret with the keys username and password, if the setting rowlock.http.metrics-login is true.
+  # Required with security.enabled. A Secret with the keys username and password, of a user with DESCRIBE on the cluster.
   loginSecret: ""

@@ -44,6 +44,7 @@ The sources of a projected volume with the users' passwords, at <Secret>/<key>. 
 {{- end }}
 {{- end }}
 {{- end }}
+{{ include "rowlock.privateFiles" . }}
 sources:
 {{- range $sources }}
   - {{ toJson . }}
@@ -62,5 +63,5 @@ echo "Waiting for a ready node."
 until (: < /dev/tcp/rowlock/9092) 2> /dev/null; do sleep 1; done
 rowlock apply -f /declarations --secrets-dir /secrets --owner "$OWNER" --revision "$revision" --yes
 {{- if $declarations.allowDataLoss }} --allow-data-loss{{ end }}
-{{- if .Values.http.expose }} --registry-url {{ .Values.security.enabled | ternary "https://rowlock:8443" "http://rowlock:8080" }}/registry{{ end }}
+{{- if .Values.http.expose }} --registry-url {{ include "rowlock.httpScheme" . }}://rowlock:{{ include "rowlock.httpPort" . }}/registry{{ end }}
 {{- end }}

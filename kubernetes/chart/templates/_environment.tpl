@@ -37,11 +37,18 @@
 {{- end }}
 {{- if .Values.security.enabled }}
 {{ include "rowlock.securityEnvironment" . }}
+{{- else }}
+- name: ROWLOCK_SECURITY_OPEN
+  value: "true"
 {{- end }}
 {{- if (.Values.security.serviceAccounts).enabled }}
 {{ include "rowlock.serviceAccountsEnvironment" . }}
 {{- end }}
-{{- if ne .Values.peerTls.mode "disabled" }}
+{{- if ne .Values.peerTls.mode "auto" }}
+- name: ROWLOCK_LISTENERS_PEER_PROTOCOL
+  value: {{ eq .Values.peerTls.mode "enabled" | ternary "SSL" "PLAINTEXT" }}
+{{- end }}
+{{- if include "rowlock.mountsPeerTls" . }}
 {{ include "rowlock.peerTlsEnvironment" . }}
 {{- end }}
 {{- if .Values.external.enabled }}
@@ -138,13 +145,16 @@ The Kustomize component "no-service-accounts" removes these variables.
 {{- end }}
 {{- end }}
 
+{{/* Not empty if the nodes use the Secret peerTls.secret. */}}
+{{- define "rowlock.mountsPeerTls" -}}
+{{- if has .Values.peerTls.mode (list "prepared" "enabled") }}true{{ end }}
+{{- end }}
+
 {{/*
-Nodes connect to the IP addresses of pods, which no certificate can name in advance. The Kustomize component "peer-tls-disabled"
-removes these variables.
+Nodes connect to the IP addresses of pods, which no certificate can name in advance. The Kustomize component "peer-tls-secret"
+has the same variables.
 */}}
 {{- define "rowlock.peerTlsEnvironment" -}}
-- name: ROWLOCK_LISTENERS_PEER_PROTOCOL
-  value: {{ eq .Values.peerTls.mode "enabled" | ternary "SSL" "PLAINTEXT" }}
 - name: ROWLOCK_LISTENERS_PEER_TLS_CONFIGURATION_NAME
   value: peer
 - name: QUARKUS_TLS_PEER_KEY_STORE_PEM_NODE_CERT
@@ -171,8 +181,13 @@ removes these variables.
   value: ${POD_NAME}.{{ required "Set external.domain to the DNS domain of the load balancers" .Values.external.domain }}
 {{- end }}
 
-{{- define "rowlock.exposedHttpPort" -}}
-{{ .Values.security.enabled | ternary "https" "http" }}
+{{/* The scheme of the console, the HTTP API, the schema registry and the metrics. It is also the name of their port. */}}
+{{- define "rowlock.httpScheme" -}}
+{{ if .Values.security.enabled }}https{{ else }}http{{ end }}
+{{- end }}
+
+{{- define "rowlock.httpPort" -}}
+{{ if .Values.security.enabled }}8443{{ else }}8080{{ end }}
 {{- end }}
 
 {{- define "rowlock.externalPort" -}}
@@ -196,12 +211,7 @@ The value "settings" over the chart's defaults.
 {{- $_ := set $settings "rowlock.http.enabled" false }}
 {{- end }}
 {{- $hosts := .Values.http.hosts }}
-{{- if and .Values.http.expose .Values.security.enabled }}
-{{- $_ := set $settings "quarkus.http.tls-configuration-name" "http" }}
-{{- $_ := set $settings "quarkus.tls.http.key-store.pem.node.cert" "/tls/tls.crt" }}
-{{- $_ := set $settings "quarkus.tls.http.key-store.pem.node.key" "/tls/tls.key" }}
-{{- $_ := set $settings "quarkus.tls.http.reload-period" "1m" }}
-{{- else if .Values.http.expose }}
+{{- if and .Values.http.expose (not .Values.security.enabled) }}
 {{- $_ := set $settings "rowlock.http.allow-remote" true }}
 {{- $service := printf "rowlock.%s" .Release.Namespace }}
 {{- $hosts = concat (list "rowlock" $service (print $service ".svc") (print $service ".svc.cluster.local")) $hosts }}
@@ -217,8 +227,7 @@ The value "settings" over the chart's defaults.
 {{- end }}
 {{- $variables := list }}
 {{- range $name, $value := mergeOverwrite $settings .Values.settings }}
-{{- $variable := regexReplaceAll "[^A-Z0-9]" (upper $name) "_" }}
-{{- $variables = append $variables (dict "name" $variable "value" (include "rowlock.text" $value)) }}
+{{- $variables = append $variables (dict "name" (include "rowlock.variable" $name) "value" (include "rowlock.text" $value)) }}
 {{- end }}
 {{- toYaml $variables }}
 {{- end }}

@@ -14,6 +14,23 @@ app.kubernetes.io/component: node
 {{ kindIs "string" . | ternary . (toJson .) }}
 {{- end }}
 
+{{/* The name of a setting's environment variable. */}}
+{{- define "rowlock.variable" -}}
+{{ regexReplaceAll "[^A-Z0-9]" (upper .) "_" }}
+{{- end }}
+
+{{/* What the values "settings" and "env" give a setting, or nothing. Takes a list of the chart's root and the setting's name. */}}
+{{- define "rowlock.ownSetting" -}}
+{{- $variables := dict }}
+{{- range $name, $value := (first .).Values.settings }}
+{{- $_ := set $variables (include "rowlock.variable" $name) $value }}
+{{- end }}
+{{- range (first .).Values.env }}
+{{- $_ := set $variables .name (.value | default "") }}
+{{- end }}
+{{- get $variables (include "rowlock.variable" (last .)) }}
+{{- end }}
+
 {{- define "rowlock.image" -}}
 {{ .Values.image.repository }}:{{ include "rowlock.text" .Values.image.tag }}
 {{- end }}
@@ -49,6 +66,30 @@ valueFrom:
   secretKeyRef:
     name: {{ include "rowlock.postgresqlSecret" (first .) }}
     key: {{ last . }}
+{{- end }}
+
+{{/* Makes the files of a mounted Secret readable only by the pod's fsGroup. Kubernetes' default is 0644. */}}
+{{- define "rowlock.privateFiles" -}}
+defaultMode: 0440
+{{- end }}
+
+{{/* How Prometheus scrapes a node. It connects to the pod's IP address, so it verifies the name of the Service instead. */}}
+{{- define "rowlock.scrapeEndpoint" -}}
+- port: {{ include "rowlock.httpScheme" . }}
+  path: /q/metrics
+  interval: 15s
+  {{- if .Values.security.enabled }}
+  scheme: https
+  tlsConfig:
+    serverName: rowlock
+    ca:
+      secret: {name: {{ quote .Values.security.tlsSecret }}, key: ca.crt}
+  {{- end }}
+  {{- with .Values.monitoring.loginSecret }}
+  basicAuth:
+    username: {name: {{ quote . }}, key: username}
+    password: {name: {{ quote . }}, key: password}
+  {{- end }}
 {{- end }}
 
 {{/* The claim template of a StatefulSet, which is immutable too. Takes a "storage" value. */}}

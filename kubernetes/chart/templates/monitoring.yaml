@@ -14,14 +14,7 @@ spec:
       app.kubernetes.io/name: rowlock
       app.kubernetes.io/component: nodes
   endpoints:
-    - port: http
-      path: /q/metrics
-      interval: 15s
-      {{- with .Values.monitoring.loginSecret }}
-      basicAuth:
-        username: {name: {{ quote . }}, key: username}
-        password: {name: {{ quote . }}, key: password}
-      {{- end }}
+    {{- include "rowlock.scrapeEndpoint" . | nindent 4 }}
 ---
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule

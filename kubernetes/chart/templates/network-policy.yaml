@@ -21,7 +21,7 @@ spec:
       ports:
         - port: client
         {{- if .Values.http.expose }}
-        - port: {{ include "rowlock.exposedHttpPort" . }}
+        - port: {{ include "rowlock.httpScheme" . }}
         {{- end }}
     - from:
         - podSelector:
@@ -37,4 +37,36 @@ spec:
               kubernetes.io/metadata.name: {{ .Values.networkPolicy.monitoringNamespace }}
       ports:
         - port: http
+        {{- if .Values.security.enabled }}
+        - port: https
+        {{- end }}
+{{- if eq .Values.postgresql.mode "bundled" }}
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: rowlock-db
+  labels:
+    {{- include "rowlock.labels" . | nindent 4 }}
+spec:
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/name: rowlock-db
+  policyTypes:
+    - Ingress
+  ingress:
+    # The nodes, and applications that keep their tables in the cluster's database.
+    - from:
+        - podSelector:
+            matchLabels:
+              {{- include "rowlock.nodeLabels" . | nindent 14 }}
+        - podSelector:
+            matchLabels:
+              rowlock-db-clients: allowed
+        - namespaceSelector:
+            matchLabels:
+              rowlock-db-clients: allowed
+      ports:
+        - port: postgresql
+{{- end }}
 {{- end }}

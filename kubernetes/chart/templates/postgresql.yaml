@@ -45,6 +45,10 @@ spec:
       containers:
         - name: postgresql
           image: {{ .Values.postgresql.bundled.image }}
+          {{- if .Values.security.enabled }}
+          # The nodes require TLS. Their key gives the server no new power, because it already stores all users and ACLs.
+          args: [postgres, -c, ssl=on, -c, ssl_cert_file=/tls/tls.crt, -c, ssl_key_file=/tls/tls.key]
+          {{- end }}
           env:
             - name: PGDATA
               value: /var/lib/postgresql/data/pgdata
@@ -74,10 +78,21 @@ spec:
               mountPath: /var/run/postgresql
             - name: run
               mountPath: /tmp
+            {{- if .Values.security.enabled }}
+            - name: tls
+              mountPath: /tls
+              readOnly: true
+            {{- end }}
       volumes:
         - name: run
           emptyDir:
             sizeLimit: 64Mi
+        {{- if .Values.security.enabled }}
+        - name: tls
+          secret:
+            secretName: {{ .Values.security.tlsSecret }}
+            {{- include "rowlock.privateFiles" . | nindent 12 }}
+        {{- end }}
   volumeClaimTemplates:
     {{- include "rowlock.claim" .Values.postgresql.bundled.storage | nindent 4 }}
 {{- end }}

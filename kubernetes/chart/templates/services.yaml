@@ -13,9 +13,9 @@ spec:
       port: 9092
       targetPort: client
     {{- if .Values.http.expose }}
-    - name: {{ include "rowlock.exposedHttpPort" . }}
-      port: {{ .Values.security.enabled | ternary 8443 8080 }}
-      targetPort: {{ include "rowlock.exposedHttpPort" . }}
+    - name: {{ include "rowlock.httpScheme" . }}
+      port: {{ include "rowlock.httpPort" . }}
+      targetPort: {{ include "rowlock.httpScheme" . }}
     {{- end }}
 ---
 # The pods' DNS names, such as rowlock-0.rowlock-nodes, and Prometheus' targets.
@@ -41,6 +41,11 @@ spec:
     - name: http
       port: 8080
       targetPort: http
+    {{- if .Values.security.enabled }}
+    - name: https
+      port: 8443
+      targetPort: https
+    {{- end }}
 {{- range $id := until (int .Values.nodes) }}
 ---
 # The address of node {{ $id }} for clients. It outlives the pod, so cached DNS records stay valid.

@@ -89,7 +89,7 @@ spec:
               containerPort: 9093
             - name: http
               containerPort: 8080
-            {{- if and .Values.http.expose .Values.security.enabled }}
+            {{- if .Values.security.enabled }}
             - name: https
               containerPort: 8443
             {{- end }}
@@ -142,7 +142,7 @@ spec:
               mountPath: /tls
               readOnly: true
             {{- end }}
-            {{- if ne .Values.peerTls.mode "disabled" }}
+            {{- if include "rowlock.mountsPeerTls" . }}
             - name: peer-tls
               mountPath: /peer-tls
               readOnly: true
@@ -168,16 +168,19 @@ spec:
         - name: tls
           secret:
             secretName: {{ .Values.security.tlsSecret }}
+            {{- include "rowlock.privateFiles" . | nindent 12 }}
         {{- end }}
-        {{- if ne .Values.peerTls.mode "disabled" }}
+        {{- if include "rowlock.mountsPeerTls" . }}
         - name: peer-tls
           secret:
             secretName: {{ .Values.peerTls.secret }}
+            {{- include "rowlock.privateFiles" . | nindent 12 }}
         {{- end }}
         {{- if (.Values.security.serviceAccounts).enabled }}
         # For reading the API server's signing keys, which every service account may do.
         - name: kubernetes-api
           projected:
+            {{- include "rowlock.privateFiles" . | nindent 12 }}
             sources:
               - serviceAccountToken:
                   path: token
@@ -188,6 +191,7 @@ spec:
         - name: postgresql-login
           secret:
             secretName: {{ include "rowlock.postgresqlSecret" . }}
+            {{- include "rowlock.privateFiles" . | nindent 12 }}
         {{- end }}
         {{- with .Values.volumes }}
         {{- toYaml . | nindent 8 }}

@@ -10,6 +10,9 @@ spec:
       containers:
         - name: rowlock
           env:
+            # The overlays for trials are open, but only the component "plaintext" chooses that for load balancers too.
+            - name: ROWLOCK_SECURITY_OPEN
+              value: ${PLAINTEXT_COMPONENT:false}
             - name: ROWLOCK_LISTENERS_EXTERNAL_HOST
               value: 0.0.0.0
             - name: ROWLOCK_LISTENERS_EXTERNAL_PORT

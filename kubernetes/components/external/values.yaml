@@ -3,3 +3,5 @@ external:
   domain: kafka.example.com
   podRanges:
     - 10.244.0.0/16
+security:
+  enabled: true

@@ -1,2 +1,4 @@
 monitoring:
   enabled: true
+security:
+  enabled: false

@@ -23,3 +23,4 @@ patches:
               - name: postgresql-login
                 secret:
                   secretName: rowlock-db-app
+                  defaultMode: 0440

@@ -1,6 +1,8 @@
-# The step between plaintext and TLS for a running production overlay. Nodes listen in plaintext, and can connect with TLS.
+# Nodes listen in plaintext, and can connect to nodes that use the secret rowlock-peer-tls.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
+components:
+  - ../peer-tls-secret
 patches:
   - patch: |-
       apiVersion: apps/v1

@@ -3,7 +3,6 @@ apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 components:
   - ../no-service-accounts
-  - ../peer-tls-disabled
 patches:
   - patch: |-
       apiVersion: apps/v1
@@ -16,6 +15,9 @@ patches:
             containers:
               - name: rowlock
                 env:
+                  - {name: ROWLOCK_SECURITY_OPEN, value: "true"}
+                  # The component "external" reads this, so that the order of the two does not matter.
+                  - {name: PLAINTEXT_COMPONENT, value: "true"}
                   - {name: ROWLOCK_LISTENERS_CLIENT_PROTOCOL, $patch: delete}
                   - {name: ROWLOCK_LISTENERS_CLIENT_TLS_CONFIGURATION_NAME, $patch: delete}
                   - {name: QUARKUS_TLS_KAFKA_KEY_STORE_PEM_NODE_CERT, $patch: delete}
@@ -26,3 +28,6 @@ patches:
                   - {mountPath: /tls, $patch: delete}
             volumes:
               - {name: tls, $patch: delete}
+  - target: {kind: ServiceMonitor, name: rowlock}
+    patch: |-
+      - {op: replace, path: /spec/endpoints/0, value: {port: http, path: /q/metrics, interval: 15s}}

@@ -1,3 +1,5 @@
 antiAffinity: required
 postgresql:
   mode: cloudnative-pg
+security:
+  enabled: true

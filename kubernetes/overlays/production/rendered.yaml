@@ -38,6 +38,7 @@ spec:
               kubernetes.io/metadata.name: monitoring
       ports:
         - port: http
+        - port: https
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget
@@ -108,6 +109,9 @@ spec:
     - name: http
       port: 8080
       targetPort: http
+    - name: https
+      port: 8443
+      targetPort: https
 ---
 # The address of node 0 for clients. It outlives the pod, so cached DNS records stay valid.
 apiVersion: v1
@@ -310,18 +314,6 @@ spec:
               value: "rowlock.$(POD_NAMESPACE).svc"
             - name: ROWLOCK_BROKER_SASL_OAUTHBEARER_ALLOW_UNVERIFIED_ISSUER
               value: "true"
-            - name: ROWLOCK_LISTENERS_PEER_PROTOCOL
-              value: SSL
-            - name: ROWLOCK_LISTENERS_PEER_TLS_CONFIGURATION_NAME
-              value: peer
-            - name: QUARKUS_TLS_PEER_KEY_STORE_PEM_NODE_CERT
-              value: /peer-tls/tls.crt
-            - name: QUARKUS_TLS_PEER_KEY_STORE_PEM_NODE_KEY
-              value: /peer-tls/tls.key
-            - name: QUARKUS_TLS_PEER_TRUST_STORE_PEM_CERTS
-              value: /peer-tls/ca.crt
-            - name: QUARKUS_TLS_PEER_HOSTNAME_VERIFICATION_ALGORITHM
-              value: NONE
             - name: ROWLOCK_BROKER_CONTROLLED_SHUTDOWN_MIN_ISR_WAIT_MS
               value: "80000"
             - name: ROWLOCK_DATA_DIR
@@ -335,6 +327,8 @@ spec:
               containerPort: 9093
             - name: http
               containerPort: 8080
+            - name: https
+              containerPort: 8443
           # Allows 10 minutes for PostgreSQL to become available and for log recovery.
           startupProbe:
             httpGet:
@@ -383,9 +377,6 @@ spec:
             - name: tls
               mountPath: /tls
               readOnly: true
-            - name: peer-tls
-              mountPath: /peer-tls
-              readOnly: true
             - name: kubernetes-api
               mountPath: /kubernetes-api
               readOnly: true
@@ -396,12 +387,11 @@ spec:
         - name: tls
           secret:
             secretName: rowlock-tls
-        - name: peer-tls
-          secret:
-            secretName: rowlock-peer-tls
+            defaultMode: 0440
         # For reading the API server's signing keys, which every service account may do.
         - name: kubernetes-api
           projected:
+            defaultMode: 0440
             sources:
               - serviceAccountToken:
                   path: token

@@ -3,8 +3,6 @@ security:
   enabled: true
   serviceAccounts:
     enabled: true
-peerTls:
-  mode: enabled
 postgresql:
   # The file would override a password that a user's overlay patches in. The component password-file mounts it.
   mountPassword: false

@@ -185,6 +185,8 @@ spec:
             # Other nodes read this address from PostgreSQL, so replication does not depend on DNS.
             - name: ROWLOCK_LISTENERS_PEER_ADVERTISED_HOST
               value: $(POD_IP)
+            - name: ROWLOCK_SECURITY_OPEN
+              value: "true"
             - name: ROWLOCK_DATA_DIR
               value: /var/lib/rowlock/data
             - name: ROWLOCK_DATABASE_START_TIMEOUT

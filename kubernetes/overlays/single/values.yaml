@@ -7,3 +7,5 @@ resources:
     memory: 2Gi
   limits:
     memory: 2Gi
+security:
+  enabled: false

@@ -39,6 +39,35 @@ spec:
       ports:
         - port: http
 ---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: rowlock-db
+  labels:
+    app.kubernetes.io/name: rowlock
+    app.kubernetes.io/part-of: rowlock
+spec:
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/name: rowlock-db
+  policyTypes:
+    - Ingress
+  ingress:
+    # The nodes, and applications that keep their tables in the cluster's database.
+    - from:
+        - podSelector:
+            matchLabels:
+              app.kubernetes.io/name: rowlock
+              app.kubernetes.io/component: node
+        - podSelector:
+            matchLabels:
+              rowlock-db-clients: allowed
+        - namespaceSelector:
+            matchLabels:
+              rowlock-db-clients: allowed
+      ports:
+        - port: postgresql
+---
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
@@ -392,6 +421,8 @@ spec:
                 secretKeyRef:
                   name: rowlock-db-app
                   key: password
+            - name: ROWLOCK_SECURITY_OPEN
+              value: "true"
             - name: ROWLOCK_BROKER_CONTROLLED_SHUTDOWN_MIN_ISR_WAIT_MS
               value: "80000"
             - name: ROWLOCK_DATA_DIR

@@ -3,3 +3,5 @@ postgresql:
   mountPassword: false
   bundled:
     createSecret: false
+security:
+  enabled: false

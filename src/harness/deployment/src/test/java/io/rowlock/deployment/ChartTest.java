@@ -26,7 +26,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Renders the Helm chart, and checks that the overlays were rendered from its current version. */
 class ChartTest {
     private static final Path KUBERNETES = ProjectLayout.root().resolve("kubernetes");
-    private static final Map<String, String> SECRET =
+    private static final String CHART = KUBERNETES.resolve("chart").toString();
+    static final List<String> TEMPLATE = List.of("helm", "template", "rowlock", CHART, "--kube-version=1.30.0");
+    static final Path OPEN = LocalKubernetes.SCRIPTS.resolve("open.yaml");
+    static final Map<String, String> SECRET =
             Map.of("host", "db", "port", "5432", "dbname", "logs", "username", "user", "password", "secret");
 
     @BeforeAll
@@ -34,10 +37,10 @@ class ChartTest {
         Machine.needsInstalledBy("helm", "micromamba create -p DIRECTORY -c conda-forge kubernetes-helm");
     }
 
+    /** Renders the chart, with security off unless the values turn it on. */
     static CommandResult helm(String values, String... options) {
-        String chart = KUBERNETES.resolve("chart").toString();
-        List<String> command =
-                new ArrayList<>(List.of("helm", "template", "rowlock", chart, "--kube-version=1.30.0", "--values=-"));
+        List<String> command = new ArrayList<>(TEMPLATE);
+        command.addAll(List.of("--values=" + OPEN, "--values=-"));
         command.addAll(List.of(options));
         return CommandResult.of(command, values);
     }
@@ -119,6 +122,7 @@ class ChartTest {
     void eachNodeHasServicesThatDoNotWaitForReadiness() throws IOException {
         Manifests manifests = render("""
                 nodes: 5
+                security: {enabled: true}
                 external: {enabled: true, domain: example.com, podRanges: [10.244.0.0/16]}
                 """);
         for (int id = 0; id < 5; id++) {
@@ -139,8 +143,10 @@ class ChartTest {
 
     @Test
     void theExternalPortIsClosedToPods() throws IOException {
-        Manifests manifests =
-                render("external: {enabled: true, domain: example.com, podRanges: [10.244.0.0/16, 'fd00::/56']}");
+        Manifests manifests = render("""
+                security: {enabled: true}
+                external: {enabled: true, domain: example.com, podRanges: [10.244.0.0/16, 'fd00::/56']}
+                """);
         assertThat(manifests.all("networking.k8s.io/v1/NetworkPolicy", V1NetworkPolicy.class).stream()
                         .flatMap(policy -> policy.getSpec().getIngress().stream())
                         .filter(rule ->
@@ -191,7 +197,7 @@ class ChartTest {
                 .doesNotContain("v1/Secret");
     }
 
-    private static JsonObject only(Manifests manifests, String kind) {
+    static JsonObject only(Manifests manifests, String kind) {
         List<JsonObject> found = manifests.documents().stream()
                 .filter(document -> Manifests.kind(document).equals(kind))
                 .toList();
@@ -296,9 +302,7 @@ class ChartTest {
 
         Manifests secured = render("{http: {expose: true}, security: {enabled: true}}");
         assertThat(bootstrapPorts(secured)).containsExactly(9092, 8443);
-        assertThat(PodEnvironment.of(secured, 0, "", SECRET))
-                .containsEntry("QUARKUS_HTTP_TLS_CONFIGURATION_NAME", "http")
-                .doesNotContainKey("ROWLOCK_HTTP_ALLOW_REMOTE");
+        assertThat(PodEnvironment.of(secured, 0, "", SECRET)).doesNotContainKey("ROWLOCK_HTTP_ALLOW_REMOTE");
     }
 
     private static List<Integer> bootstrapPorts(Manifests manifests) throws IOException {
@@ -354,8 +358,8 @@ class ChartTest {
             declarations: {files: {values-users.yaml: a}}  | values-users.yaml
             security: {serviceAccounts: {enabled: true}}   | needs security.enabled=true
             postgresql: {mode: embedded}                   | Set nodes=1
-            external: {enabled: true, podRanges: [a]}      | Set external.domain
-            external: {enabled: true, domain: example.com} | Set external.podRanges
+            external: {enabled: true, allowInsecure: true, podRanges: [a]}      | Set external.domain
+            external: {enabled: true, allowInsecure: true, domain: example.com} | Set external.podRanges
             """)
     void invalidValuesAreRejected(String values, String message) {
         CommandResult result = helm(values);

@@ -16,7 +16,7 @@ import java.util.Map;
  */
 final class ContainerNode extends ServerProcess {
     private final Map<String, String> environment;
-    private final List<Integer> ports = FreePorts.take(4);
+    private final List<Integer> ports = FreePorts.take(5);
 
     ContainerNode(Path home, Map<String, String> environment) {
         super(home);
@@ -39,6 +39,7 @@ final class ContainerNode extends ServerProcess {
                 "-Drowlock.listeners.external.advertised-port=" + environment.get("ROWLOCK_LISTENERS_EXTERNAL_PORT"),
                 "-Drowlock.database.start-timeout=2m",
                 "-Dquarkus.http.port=" + ports.get(3),
+                "-Dquarkus.http.ssl-port=" + ports.get(4),
                 "-jar",
                 ProjectLayout.nodeJar().toString()));
         return command;
@@ -56,6 +57,10 @@ final class ContainerNode extends ServerProcess {
 
     int httpPort() {
         return ports.get(3);
+    }
+
+    int httpsPort() {
+        return ports.get(4);
     }
 
     /** Fails if the node warned about a setting. Other warnings are normal on a slow machine. */

@@ -79,6 +79,7 @@ final class Installation implements AutoCloseable {
         line.addAll(List.of(
                 "rowlock",
                 ProjectLayout.root().resolve("kubernetes/chart").toString(),
+                "--values=" + ChartTest.OPEN,
                 "--set=image.tag=" + PodImages.TAG + ",antiAffinity=preferred,nodes=" + nodes,
                 // A stall of the busy machine must not demote a node.
                 "--set-string=settings.rowlock\\.broker\\.demotion\\.disk\\.latency\\.ms=0",

@@ -190,21 +190,24 @@ class KubeletTest {
         }
     }
 
-    /** As docs/manage/upgrade.md#required-steps describes. */
+    /** As docs/changelog.md describes. */
     @Test
-    void theReleasedProductionOverlayTurnsOnPeerTlsInTwoSteps() throws Exception {
+    void theReleasedProductionOverlayDropsItsPeerCertificateInTwoSteps() throws Exception {
         String overlay = "kubernetes/overlays/production";
         try (Installation rowlock = new Installation(cluster, "peer-tls")) {
             ProductionSetup setup = new ProductionSetup(rowlock);
-            rowlock.apply(manifestsOf(Release.SECOND).resolve(overlay), 3);
+            setup.createPeerSecret();
+            rowlock.apply(manifestsOf(Release.FIFTH).resolve(overlay), 3);
             Path current = ProjectLayout.root().resolve(overlay);
             try (LoadProcess load = new LoadProcess(cluster, rowlock, setup.adminLogin())) {
-                load.during("peer TLS prepared", () -> rowlock.apply(current, 3, "peer-tls-prepared"));
-                load.during("peer TLS enabled", () -> rowlock.apply(current, 3));
+                load.during("upgrade with the peer certificate", () -> rowlock.apply(current, 3, "peer-tls-secret"));
+                load.during("keys of the nodes", () -> rowlock.apply(current, 3));
                 load.finish();
             }
-            assertThat(rowlock.sql("SELECT DISTINCT protocol FROM rowlock.node_endpoint WHERE listener = 'peer'"))
-                    .isEqualTo("SSL");
+            assertThat(rowlock.field("statefulset/rowlock", ".spec.template")).doesNotContain("rowlock-peer-tls");
+            assertThat(rowlock.sql("SELECT bool_and(ssl) FROM pg_stat_ssl JOIN pg_stat_activity USING (pid)"
+                            + " WHERE client_addr IS NOT NULL AND client_addr <> '127.0.0.1'"))
+                    .isEqualTo("t");
         }
     }
 
@@ -230,7 +233,8 @@ class KubeletTest {
         String overlay = "kubernetes/overlays/three-nodes";
         try (Installation rowlock = new Installation(cluster, "overlay-" + released)) {
             rowlock.createPostgresSecret("rowlock-db");
-            rowlock.apply(manifestsOf(released).resolve(overlay), 4);
+            // The released manifests run today's image, which is open only by choice.
+            rowlock.apply(manifestsOf(released).resolve(overlay), 4, "plaintext");
             String volumes = rowlock.field("pvc", ".items[*].spec.volumeName");
             try (LoadProcess load = new LoadProcess(cluster, rowlock)) {
                 load.during(

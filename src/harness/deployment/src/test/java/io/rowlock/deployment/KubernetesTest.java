@@ -22,19 +22,28 @@ import io.rowlock.testkit.project.ProjectLayout;
 import io.rowlock.testkit.tier.LongTier;
 import io.rowlock.testkit.wait.Wait;
 import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Validates the Kustomize overlays against Kubernetes' models, and starts a node with a pod's environment. */
@@ -57,10 +66,14 @@ class KubernetesTest {
         return productionWith("external");
     }
 
-    /** A user's overlay on top of {@code production}. */
     private static Path productionWith(String... components) throws IOException {
-        Path own = Files.createDirectories(
-                ProjectLayout.root().resolve("src/harness/deployment/target/overlay-" + String.join("-", components)));
+        return overlayWith("production", components);
+    }
+
+    /** A user's overlay on top of one of the project's. */
+    private static Path overlayWith(String base, String... components) throws IOException {
+        String name = "overlay-" + base + "-" + String.join("-", components);
+        Path own = Files.createDirectories(ProjectLayout.root().resolve("src/harness/deployment/target/" + name));
         Path directory = own.relativize(OVERLAYS.resolveSibling("components"));
         Files.writeString(own.resolve("kustomization.yaml"), """
                 apiVersion: kustomize.config.k8s.io/v1beta1
@@ -73,7 +86,7 @@ class KubernetesTest {
                   - %s
                 components: %s
                 """.formatted(
-                        own.relativize(OVERLAYS.resolve("production")),
+                        own.relativize(OVERLAYS.resolve(base)),
                         Stream.of(components).map(directory::resolve).toList()));
         return own;
     }
@@ -188,17 +201,58 @@ class KubernetesTest {
     }
 
     @Test
-    void productionEncryptsPeerTrafficUnlessAComponentPreparesIt() throws IOException {
-        Map<String, String> secrets = Map.of("host", "", "port", "", "dbname", "", "username", "", "password", "");
+    void productionLeavesTheEncryptionOfPeerTrafficToTheNodes() throws IOException {
         Manifests production = Manifests.of(OVERLAYS.resolve("production"));
-        Map<String, String> expected = PodEnvironment.of(production, 0, "", secrets);
 
-        assertThat(expected.put("ROWLOCK_LISTENERS_PEER_PROTOCOL", "PLAINTEXT")).isEqualTo("SSL");
-        assertThat(PodEnvironment.of(Manifests.of(productionWith("peer-tls-prepared")), 0, "", secrets))
-                .isEqualTo(expected);
+        assertThat(production.nodes().toString()).doesNotContain("PEER_PROTOCOL", "peer-tls");
         assertThat(production.documents())
                 .as("A Job would not know the replicas of a user's overlay")
                 .noneMatch(document -> Manifests.kind(document).endsWith("Job"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"peer-tls-secret, enabled", "peer-tls-prepared, prepared", "peer-tls-disabled, disabled"})
+    void eachPeerTlsComponentMatchesAModeOfTheChart(String component, String mode) throws IOException {
+        ChartTest.needsHelm();
+        String values = Files.readString(OVERLAYS.resolve("production/values.yaml")) + "peerTls: {mode: " + mode + "}";
+        Manifests chart = ChartTest.render(values);
+        Manifests overlay = Manifests.of(productionWith(component));
+
+        assertThat(variables(overlay)).isEqualTo(variables(chart));
+        assertThat(Manifests.container(overlay.nodes()).getVolumeMounts())
+                .hasSameElementsAs(Manifests.container(chart.nodes()).getVolumeMounts());
+        assertThat(overlay.nodes().getSpec().getTemplate().getSpec().getVolumes())
+                .hasSameElementsAs(
+                        chart.nodes().getSpec().getTemplate().getSpec().getVolumes());
+    }
+
+    private static Map<String, String> variables(Manifests manifests) {
+        return PodEnvironment.of(manifests, 0, "", ChartTest.SECRET);
+    }
+
+    @Test
+    void prometheusLogsInOverHttpsUnlessSecurityIsOff() throws IOException {
+        String kind = "monitoring.coreos.com/v1/ServiceMonitor";
+        JsonObject secured = ChartTest.only(Manifests.of(OVERLAYS.resolve("production")), kind);
+        JsonObject open = ChartTest.only(Manifests.of(productionWith("plaintext")), kind);
+
+        assertThat(secured.toString()).contains("\"scheme\":\"https\"", "ca.crt", "rowlock-prometheus");
+        assertThat(open.toString()).doesNotContain("https", "basicAuth");
+    }
+
+    @Test
+    void anOverlayForTrialsOpensNoLoadBalancerByAccident() throws IOException {
+        Map<String, String> environment = variables(Manifests.of(overlayWith("single", "external")));
+        // The image sets this address. The node exits before it binds it.
+        environment.put("ROWLOCK_LISTENERS_CLIENT_HOST", "0.0.0.0");
+        try (ContainerNode pod = new ContainerNode(Machine.freshDirectory("kubernetes-open"), environment)) {
+            pod.launch();
+            assertThat(pod.awaitExit(Duration.ofMinutes(2))).as(pod::output).isEqualTo(2);
+            assertThat(pod.output()).contains("rowlock.security.open");
+        }
+        assertThat(variables(Manifests.of(overlayWith("single", "plaintext", "external"))))
+                .containsEntry("ROWLOCK_SECURITY_OPEN", "${PLAINTEXT_COMPONENT:false}")
+                .containsEntry("PLAINTEXT_COMPONENT", "true");
     }
 
     @Test
@@ -215,6 +269,8 @@ class KubernetesTest {
     private static void runPod(Manifests manifests, String protocol) throws Exception {
         V1StatefulSet nodes = manifests.nodes();
         Path home = Machine.freshDirectory("kubernetes-pod");
+        TestCertificate authority = TestCertificate.authority("CN=authority");
+        writeCertificates(authority, home);
         try (PostgresServer postgres = PostgresServer.start(home.resolve("postgres"));
                 ContainerNode pod = new ContainerNode(home.resolve("node"), environment(manifests, postgres, home))) {
             pod.launch();
@@ -240,17 +296,36 @@ class KubernetesTest {
             assertThat(metadata(pod.internalBootstrap(), protocol, postgres.access(), home))
                     .contains("broker 0 at rowlock-0.logs.svc:");
             assertThat(rack(postgres.access())).isEqualTo("zone-a");
+            if (protocol.equals("SASL_SSL")) {
+                assertThat(scrape(pod.httpsPort(), authority, postgres.access()))
+                        .contains("rowlock_metrics_names_hidden 0");
+            }
         }
     }
 
-    /** Returns the pod's variables, with {@code home} in place of the volumes that have the secrets. */
-    private static Map<String, String> environment(Manifests manifests, PostgresServer postgres, Path home)
-            throws Exception {
-        TestCertificate authority = TestCertificate.authority("CN=authority");
+    private static void writeCertificates(TestCertificate authority, Path home) throws Exception {
         TestCertificate node = authority.issue("CN=node");
         Files.writeString(home.resolve("ca.crt"), authority.certificatePem());
         Files.writeString(home.resolve("tls.crt"), node.certificatePem());
         Files.writeString(home.resolve("tls.key"), node.keyPem());
+    }
+
+    /** Reads the metrics as the ServiceMonitor does: over verified HTTPS, and with a password. */
+    private static String scrape(int port, TestCertificate authority, PostgresAccess admin) throws Exception {
+        SSLContext tls = SSLContext.getInstance("TLS");
+        tls.init(null, authority.trustManagers().getTrustManagers(), null);
+        byte[] login = (admin.user() + ":" + admin.password()).getBytes(StandardCharsets.UTF_8);
+        HttpRequest request = HttpRequest.newBuilder(URI.create("https://127.0.0.1:" + port + "/q/metrics"))
+                .header("Authorization", "Basic " + Base64.getEncoder().encodeToString(login))
+                .timeout(Machine.PATIENCE)
+                .build();
+        HttpClient client = HttpClient.newBuilder().sslContext(tls).build();
+        return client.send(request, HttpResponse.BodyHandlers.ofString()).body();
+    }
+
+    /** Returns the pod's variables, with {@code home} in place of the volumes that have the secrets. */
+    private static Map<String, String> environment(Manifests manifests, PostgresServer postgres, Path home)
+            throws IOException {
         Map<String, String> environment = PodEnvironment.of(manifests, 0, "zone-a", secrets(postgres));
         Files.writeString(home.resolve("password"), postgres.access().password());
         if (environment.containsKey("ROWLOCK_DATABASE_PASSWORD_FILE")) {

@@ -31,14 +31,18 @@ final class ProductionSetup {
         rowlock.createSecret("rowlock-tls", Map.of("tls.crt", node.certificatePem(), "tls.key", node.keyPem()));
         rowlock.kubectl("create", "configmap", "rowlock-ca", "--from-file=" + authorityFile);
 
+        rowlock.createSecret("rowlock-admin", Map.of("username", "admin", "password", PASSWORD));
+        rowlock.createPostgresSecret("rowlock-db-primary");
+        rowlock.applyRendered(1, "--show-only=templates/postgresql.yaml", "--set=security.enabled=true");
+    }
+
+    /** Creates the secret that the production overlay of 1.2.0 needs for the traffic between nodes. */
+    void createPeerSecret() throws IOException, GeneralSecurityException {
         TestCertificate peers = TestCertificate.authority("CN=peers");
         TestCertificate peer = peers.issue("CN=peer");
         rowlock.createSecret(
                 "rowlock-peer-tls",
                 Map.of("tls.crt", peer.certificatePem(), "tls.key", peer.keyPem(), "ca.crt", peers.certificatePem()));
-        rowlock.createSecret("rowlock-admin", Map.of("username", "admin", "password", PASSWORD));
-        rowlock.createPostgresSecret("rowlock-db-primary");
-        rowlock.applyRendered(1, "--show-only=templates/postgresql.yaml");
     }
 
     /** The audience that the nodes expect by default. */

@@ -1,0 +1,4 @@
+monitoring:
+  loginSecret: rowlock-prometheus
+security:
+  enabled: true
