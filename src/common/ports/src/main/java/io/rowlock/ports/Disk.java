@@ -5,6 +5,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -63,6 +64,9 @@ public interface Disk {
 
     /** Creates a directory with its parents; does nothing if it exists. */
     void createDirectories(Path directory) throws IOException;
+
+    /** See {@link PrivateFiles#close}. */
+    default void makePrivate(Path directory, Predicate<String> isOwn) throws IOException {}
 
     /** The names (not paths) of what a directory holds, in no particular order. */
     List<String> list(Path directory) throws IOException;

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.jspecify.annotations.Nullable;
 
@@ -72,7 +73,8 @@ final class LockFile implements Disk.DiskLock {
     private boolean take(Path file, boolean shared) throws IOException {
         FileChannel opened = shared
                 ? FileChannel.open(file, StandardOpenOption.READ)
-                : FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+                : FileChannel.open(
+                        file, Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE), PrivateFiles.forFile(file));
         channel = opened;
         try {
             return opened.tryLock(0, Long.MAX_VALUE, shared) != null;

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -110,6 +111,11 @@ public final class PermissionRepairingDisk implements Disk {
     @Override
     public void replacePrivate(Path file, byte[] content) throws IOException {
         run(file, () -> disk.replacePrivate(file, content));
+    }
+
+    @Override
+    public void makePrivate(Path directory, Predicate<String> isOwn) throws IOException {
+        run(directory, () -> disk.makePrivate(directory, isOwn));
     }
 
     @Override

@@ -17,11 +17,13 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** The machine's file system, through {@link FileChannel}. */
+/** The machine's file system, through {@link FileChannel}. What it creates is {@linkplain PrivateFiles private}. */
 public final class RealDisk implements Disk {
 
     private static final System.Logger LOG = System.getLogger(RealDisk.class.getName());
@@ -34,6 +36,20 @@ public final class RealDisk implements Disk {
 
     private final String pageCacheId = bootId();
     private final DiskErrors errors = new DiskErrors(SystemErrors.load());
+    private final boolean isPrivate;
+
+    public RealDisk() {
+        this(true);
+    }
+
+    private RealDisk(boolean isPrivate) {
+        this.isPrivate = isPrivate;
+    }
+
+    /** A disk whose new files follow the umask, for a directory that processes of several users share. */
+    public static RealDisk shared() {
+        return new RealDisk(false);
+    }
 
     /** Falls back to a random id, so that each process assumes a new page cache. That is always safe. */
     private static String bootId() {
@@ -105,7 +121,11 @@ public final class RealDisk implements Disk {
     }
 
     private DiskFile open(Path file, OpenOption... options) throws IOException {
-        return new RealDiskFile(FileChannel.open(file, options), file, errors);
+        Set<OpenOption> all = Set.of(options);
+        FileChannel channel = all.contains(StandardOpenOption.CREATE) && isPrivate
+                ? FileChannel.open(file, all, PrivateFiles.forFile(file))
+                : FileChannel.open(file, all);
+        return new RealDiskFile(channel, file, errors);
     }
 
     @Override
@@ -160,15 +180,20 @@ public final class RealDisk implements Disk {
 
     @Override
     public void createDirectories(Path directory) throws IOException {
-        // It usually exists. The JDK would find that out through an exception, once per partition at startup.
-        if (Files.isDirectory(directory)) {
-            return;
-        }
         try {
-            Files.createDirectories(directory);
+            if (isPrivate) {
+                PrivateFiles.createDirectory(directory);
+            } else if (!Files.isDirectory(directory)) {
+                Files.createDirectories(directory);
+            }
         } catch (IOException e) {
             throw errors.classifyWrite(e, directory, 0);
         }
+    }
+
+    @Override
+    public void makePrivate(Path directory, Predicate<String> isOwn) throws IOException {
+        PrivateFiles.close(directory, isOwn);
     }
 
     @Override

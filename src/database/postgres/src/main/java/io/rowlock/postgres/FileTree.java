@@ -80,6 +80,14 @@ final class FileTree {
         return children;
     }
 
+    /** Lets other users pass through a directory, without letting them list it. */
+    static void allowTraversal(Path directory) throws IOException {
+        int mode = (Integer) Files.getAttribute(directory, "unix:mode");
+        if ((mode & 1) == 0) {
+            Files.setAttribute(directory, "unix:mode", mode | 1);
+        }
+    }
+
     static int ownerOf(Path path) throws IOException {
         return (Integer) Files.getAttribute(path, "unix:uid");
     }

@@ -39,8 +39,9 @@ record PostgresUser(List<String> prefix, int ownerId) {
         if (owner == 0 && renamed.enters(home)) {
             return renamed;
         }
-        // The other user owns only the data and the log, and just needs to traverse this directory.
+        // The other user owns only the data and the log, and just needs to traverse these two directories.
         FileTree.setMode(home, "rwx--x--x");
+        FileTree.allowTraversal(home.resolveSibling(""));
         PostgresUser other = as(owner == 0 ? NOBODY : owner);
         if (other.enters(home)) {
             return other;

@@ -50,6 +50,7 @@ class PostgresUserTest {
     @Test
     void whereTheyDoNotNobodyOwnsTheFilesIfHeCanReachThem() throws IOException {
         Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx--x--x"));
+        Files.setPosixFilePermissions(home().getParent(), PosixFilePermissions.fromString("rwx------"));
         PostgresUser user = PostgresUser.choose(home(), NO_UNSHARE);
         assertThat(user.ownerId()).isEqualTo(65_534);
         assertThat(idOf(user)).isEqualTo("65534");

@@ -63,6 +63,7 @@ public final class DirectoryObjectStore implements ObjectStore {
         Path file = fileOf(key);
         try {
             if (!isPresent()) {
+                disk.createDirectories(root);
                 Files.createDirectories(root.resolve(UPLOADS));
                 disk.syncDirectory(parentOf(root));
                 used = true;

@@ -31,6 +31,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Executor;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,6 +43,8 @@ public final class LogDirectory implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(LogDirectory.class.getName());
 
     private static final String LOCK = ".lock";
+    private static final Pattern NAMED_ENTRY = Pattern.compile(
+            "(journal|.*-checkpoint|bucket-(manifest|cache|damage)|metadata-seen|skipped-segments|scrub-position)(\\.tmp)?");
 
     private final LogEnvironment environment;
     private final Disk disk;
@@ -112,6 +115,7 @@ public final class LogDirectory implements AutoCloseable {
         }
         JournalDirectory journal = null;
         try {
+            disk.makePrivate(root, LogDirectory::holdsRecordsOrNames);
             journal = JournalDirectory.open(environment, root, separateJournal);
             boolean isNew = !disk.exists(root.resolve(DirectoryId.FILE));
             UUID id = DirectoryId.load(environment, root);
@@ -129,6 +133,13 @@ public final class LogDirectory implements AutoCloseable {
             }
             throw e;
         }
+    }
+
+    /** The directory may also have files of its operator, whose permissions stay. */
+    private static boolean holdsRecordsOrNames(String entry) {
+        return TopicPartition.parse(entry) != null
+                || entry.endsWith(LogFiles.STRAY_DIRECTORY)
+                || NAMED_ENTRY.matcher(entry).matches();
     }
 
     private void purgeLeftovers() throws IOException {

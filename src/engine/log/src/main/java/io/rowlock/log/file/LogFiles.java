@@ -3,6 +3,7 @@ package io.rowlock.log.file;
 import io.rowlock.ports.Disk;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -114,16 +115,17 @@ public final class LogFiles {
 
     /** Creates a directory with its parents. Also syncs an existing one, because its creator may have crashed before the sync. */
     public static void createDurably(Disk disk, Path directory) throws IOException {
-        Path parent = directory.getParent();
-        if (parent == null) {
-            return;
-        }
-        if (!disk.exists(parent)) {
-            createDurably(disk, parent);
+        List<Path> changed = new ArrayList<>(List.of(directory));
+        for (Path parent = directory.getParent(); parent != null; parent = parent.getParent()) {
+            changed.add(0, parent);
+            if (disk.exists(parent)) {
+                break;
+            }
         }
         disk.createDirectories(directory);
-        disk.syncDirectory(parent);
-        disk.syncDirectory(directory);
+        for (Path each : changed) {
+            disk.syncDirectory(each);
+        }
     }
 
     /** The base offsets of the markers among these file names. */

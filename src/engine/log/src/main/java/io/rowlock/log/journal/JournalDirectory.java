@@ -86,6 +86,7 @@ public final class JournalDirectory implements Closeable {
                 problem = "is inside the data directory " + root;
             } else {
                 LogFiles.createDurably(disk, separate);
+                disk.makePrivate(separate, LINK::equals);
                 Disk.DiskLock lock = disk.tryLock(separate.resolve(LOCK));
                 if (lock != null) {
                     return lock;

@@ -44,7 +44,7 @@ public final class FileCheckpointStore implements CheckpointStore {
     private static final WorkerPool WORKERS = WorkerPool.unbounded(
             "rowlock-checkpoint", failure -> LOG.log(System.Logger.Level.ERROR, "A checkpoint task failed", failure));
 
-    private final Disk disk = new RealDisk();
+    private final Disk disk = RealDisk.shared();
     private final Path directory;
     private final Path root;
     private final String smallRyePrefix;
