@@ -13,6 +13,7 @@ import io.rowlock.broker.cluster.security.AuthenticatingNodes;
 import io.rowlock.broker.cluster.security.RestoredRights;
 import io.rowlock.broker.config.StartupSettings;
 import io.rowlock.broker.config.topic.TieringConfigs;
+import io.rowlock.broker.link.source.LinkKeys;
 import io.rowlock.registry.store.SchemaEntry;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -142,8 +143,11 @@ record RestoreReport(RestorePlan plan, PrintWriter out) {
     private void printWarnings(MetadataImage metadata) {
         LinkDefinition.in(metadata).values().stream()
                 .filter(link -> link.mode().followsSource())
-                .forEach(
-                        link -> out.println("The link " + link.name() + " is paused. It still logs in to its source."));
+                .forEach(link -> out.println("The link " + link.name() + " is paused. It still logs in to its source."
+                        + (link.settings().values().stream().anyMatch(LinkKeys::isEncrypted)
+                                ? " Give its credentials again with rowlock link alter, unless the nodes have the original's "
+                                        + LinkKeys.SETTING + "."
+                                : "")));
         if (metadata.entries().get(AuthenticatingNodes.ANY)) {
             out.println("The original authenticated its clients.");
             out.println(

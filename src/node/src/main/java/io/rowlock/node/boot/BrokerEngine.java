@@ -12,6 +12,7 @@ import io.rowlock.broker.backup.spi.BackupConfig;
 import io.rowlock.broker.cluster.backup.BackupState;
 import io.rowlock.broker.cluster.backup.RestoreOrigin;
 import io.rowlock.broker.gateway.BrokerGateway;
+import io.rowlock.broker.link.source.LinkKeyring;
 import io.rowlock.broker.link.spi.LinkPorts;
 import io.rowlock.broker.link.spi.LinkReportStore;
 import io.rowlock.broker.metrics.MetricSink;
@@ -34,6 +35,7 @@ import io.rowlock.sql.JdbcOutboxSource;
 import io.rowlock.sql.SourceSettings;
 import io.rowlock.store.database.ConnectionProbe;
 import jakarta.inject.Singleton;
+import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -119,7 +121,22 @@ public class BrokerEngine implements Engine {
                 new SecuredSourceNetworks(context.vertx(), clock),
                 linkReports,
                 List.of(SchemaCopier.attachTo(registry.registry(), context.metadata()::image, clock)),
-                context.settings().linkKeys());
+                linkKeys(context));
+    }
+
+    private static LinkKeyring linkKeys(Context context) {
+        NodeSettings settings = context.settings();
+        try {
+            return LinkKeyring.open(
+                    settings.linkKeys(),
+                    context.environment().disk(),
+                    settings.dataDir().toAbsolutePath());
+        } catch (IOException e) {
+            throw new StartupException(
+                    ExitCode.DATA_DIRECTORY,
+                    "The keys of links cannot be read (" + e + "): correct that, or remove the file.",
+                    e);
+        }
     }
 
     /** Returns null if the node has no bucket. Sends no request, so a node starts while its bucket is unreachable. */

@@ -244,7 +244,7 @@ public final class NodeKeys {
             "",
             ValueParser::secretKey,
             "The key that encrypts the credentials of links: 32 to 1,024 random characters, the same on all nodes."
-                    + " If unset, PostgreSQL and the bucket have them as plain text.");
+                    + " If unset, the nodes generate keys, which only their data directories have.");
     public static final NodeKey<String> LINK_PREVIOUS_KEY = new NodeKey<>(
             "rowlock.link.previous-secret-key",
             "",

@@ -6,6 +6,7 @@ import io.rowlock.broker.api.audit.ChangeAudit;
 import io.rowlock.broker.cluster.link.LinkDefinition;
 import io.rowlock.broker.cluster.placement.TopicService;
 import io.rowlock.broker.link.acl.AclCopier;
+import io.rowlock.broker.link.control.KeyExchange;
 import io.rowlock.broker.link.control.LinkCoordinator;
 import io.rowlock.broker.link.control.LinkRequests;
 import io.rowlock.broker.link.copy.LinkedPartitions;
@@ -23,6 +24,8 @@ import io.rowlock.protocol.message.AlterLinkRequest;
 import io.rowlock.protocol.message.AlterLinkResponse;
 import io.rowlock.protocol.message.DescribeLinksRequest;
 import io.rowlock.protocol.message.DescribeLinksResponse;
+import io.rowlock.protocol.message.LinkKeysRequest;
+import io.rowlock.protocol.message.LinkKeysResponse;
 import io.rowlock.protocol.message.LinkOffsetsRequest;
 import io.rowlock.protocol.message.LinkOffsetsResponse;
 import io.rowlock.protocol.message.LinkProgressRequest;
@@ -42,7 +45,8 @@ public final class LinkAssembly implements FeatureAssembly {
 
     private static final String STARTING = "this node is starting";
 
-    private record Running(LinkedPartitions partitions, LinkCoordinator coordinator, LinkRequests requests) {}
+    private record Running(
+            LinkedPartitions partitions, LinkCoordinator coordinator, LinkRequests requests, KeyExchange keys) {}
 
     private final BrokerContext node;
     private final CoordinatorAssembly coordinators;
@@ -61,6 +65,9 @@ public final class LinkAssembly implements FeatureAssembly {
                 ApiKey.LINK_PROGRESS,
                 (LinkProgressRequest request) ->
                         ifRunning(parts -> parts.partitions().progress(request), new LinkProgressResponse()));
+        peers.serve(
+                ApiKey.LINK_KEYS,
+                (LinkKeysRequest request) -> ifRunning(parts -> parts.keys().serve(request), new LinkKeysResponse()));
         peers.serve(
                 ApiKey.LINK_OFFSETS,
                 (LinkOffsetsRequest request) -> ifRunning(
@@ -136,15 +143,18 @@ public final class LinkAssembly implements FeatureAssembly {
                 node.clock(),
                 node.scheduler(),
                 node.random(),
-                new LinkPorts(ports.networks(), ports.reports(), copiers, ports.keys()));
+                new LinkPorts(ports.networks(), ports.reports(), copiers, ports.keyring()));
         LinkCoordinator coordinator = new LinkCoordinator(environment);
         LinkedPartitions partitions = new LinkedPartitions(environment);
-        running = new Running(partitions, coordinator, new LinkRequests(environment, coordinator));
+        KeyExchange keys = new KeyExchange(environment);
+        running = new Running(partitions, coordinator, new LinkRequests(environment, coordinator), keys);
+        keys.fetchMissing();
         node.metadata().addListener((previous, next, delta) -> {
             // An election changes only partitions, and must not scan all topics of a cluster that has no links.
             if (!LinkDefinition.in(next).isEmpty()
                     || !delta.topics().isEmpty()
                     || !delta.entries().isEmpty()) {
+                keys.fetchMissing();
                 partitions.onChange(next);
                 coordinator.onChange(next);
             }
@@ -172,6 +182,7 @@ public final class LinkAssembly implements FeatureAssembly {
     public void stop() {
         Running parts = running;
         if (parts != null) {
+            parts.keys().stop();
             parts.coordinator().stop();
             parts.partitions().stop();
         }

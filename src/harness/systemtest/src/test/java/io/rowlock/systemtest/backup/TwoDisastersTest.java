@@ -229,11 +229,13 @@ class TwoDisastersTest {
 
     private void encryptTheCredentials() throws SQLException {
         String stored = "SELECT value FROM rowlock.entry WHERE kind = 'link'";
-        assertThat(query(standby, stored)).contains(PASSWORD);
+        String withGeneratedKey = query(standby, stored);
+        assertThat(withGeneratedKey).doesNotContain(PASSWORD);
         standby.stop();
         standby.set("rowlock.link.secret-key", "0123456789abcdef".repeat(2));
         standby.start();
-        Wait.until("the link is encrypted", () -> !query(standby, stored).contains(PASSWORD));
+        Wait.until("the link has the new key", () -> !query(standby, stored).equals(withGeneratedKey));
+        assertThat(query(standby, stored)).doesNotContain(PASSWORD);
         Instant encrypted = Instant.now();
         new OutboxDatabase(standby.postgres(), standby.postgres())
                 .await(

@@ -21,8 +21,15 @@ record CredentialEncryption(LinkEnvironment node) {
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
     private boolean isDue(LinkDefinition link) {
-        LinkKeys keys = node.ports().keys();
-        return !keys.currentId().isEmpty() && node.isEnabled(Feature.RECOVERY) && !keys.protects(link);
+        boolean possible = hasConfiguredKey()
+                ? node.isEnabled(Feature.RECOVERY)
+                : node.isEnabled(Feature.SAFE_DEFAULTS)
+                        && node.ports().keyring().canGenerate();
+        return possible && !node.ports().keys().protects(link);
+    }
+
+    private boolean hasConfiguredKey() {
+        return !node.ports().keys().currentId().isEmpty();
     }
 
     /** Returns the link as it is to be stored. Fails with a {@link LinkException} while the nodes have different keys. */
@@ -30,12 +37,14 @@ record CredentialEncryption(LinkEnvironment node) {
         if (!isDue(link)) {
             return CompletableFuture.completedFuture(link);
         }
+        // Each node fetches a generated key by itself.
         List<Integer> running = node.image().nodes().stream()
-                .filter(NodeInfo::isServing)
+                .filter(each -> each.isServing() && hasConfiguredKey())
                 .map(NodeInfo::id)
                 .toList();
         return Stages.forEach(running, this::requireSameKey)
-                .thenApply(done -> node.ports().keys().encrypt(link));
+                .thenCompose(done -> Stages.supply(node.readers(), node.ports().keyring()::forEncryption))
+                .thenApply(keys -> keys.encrypt(link));
     }
 
     private CompletionStage<Integer> requireSameKey(int peer) {

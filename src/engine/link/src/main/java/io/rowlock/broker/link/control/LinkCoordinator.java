@@ -6,7 +6,6 @@ import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.link.CopyHistory;
 import io.rowlock.broker.cluster.link.LinkDefinition;
 import io.rowlock.broker.link.source.LinkException;
-import io.rowlock.broker.link.source.LinkKeys;
 import io.rowlock.broker.link.spi.LinkEnvironment;
 import io.rowlock.broker.metrics.BrokerMetrics;
 import io.rowlock.broker.metrics.MetricSink;
@@ -170,7 +169,7 @@ public final class LinkCoordinator {
                                 + " are not encrypted with a current key, in PostgreSQL and in backups. "
                                 + Objects.requireNonNullElse(
                                         session.encryptionFailure(),
-                                        "Set " + LinkKeys.SETTING + " on all nodes, and finish their upgrade."));
+                                        "The nodes encrypt them once their upgrade is finished."));
             }
             DescribedLink status = session.lastStatus();
             if (status != null && !status.problems().isEmpty()) {

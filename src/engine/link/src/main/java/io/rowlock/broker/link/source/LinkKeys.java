@@ -10,6 +10,7 @@ import java.security.ProviderException;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -23,7 +24,7 @@ import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Encrypts the credentials of links with AES-GCM. The keys come from the node's settings, so PostgreSQL and the bucket never have them. Immutable.
+ * Encrypts the credentials of links with AES-GCM. The keys come from a {@link LinkKeyring}, so PostgreSQL and the bucket never have them. Immutable.
  *
  * <p>A value is bound to its link, its setting and its destination. Otherwise someone who can write to PostgreSQL could have it sent to another server.
  */
@@ -44,13 +45,28 @@ public final class LinkKeys {
 
     /** @param previous only decrypts */
     public LinkKeys(@Nullable String current, @Nullable String previous) {
-        Stream.of(current, previous)
-                .filter(Objects::nonNull)
-                .forEach(secret -> byId.put(idOf(secret), new SecretKeySpec(derive(secret, "key"), "AES")));
-        currentId = current == null ? "" : idOf(current);
+        this(
+                Map.of(),
+                Stream.of(current, previous).filter(Objects::nonNull).toList(),
+                current == null ? "" : idOf(current));
     }
 
-    private static String idOf(String secret) {
+    private LinkKeys(Map<String, SecretKeySpec> known, List<String> more, String currentId) {
+        byId.putAll(known);
+        more.forEach(secret -> byId.put(idOf(secret), new SecretKeySpec(derive(secret, "key"), "AES")));
+        this.currentId = currentId;
+    }
+
+    /** Adds keys that only decrypt. */
+    LinkKeys and(List<String> secrets) {
+        return new LinkKeys(byId, secrets, currentId);
+    }
+
+    LinkKeys withCurrent(String secret) {
+        return new LinkKeys(byId, List.of(secret), idOf(secret));
+    }
+
+    static String idOf(String secret) {
         return HexFormat.of().formatHex(derive(secret, "id"), 0, ID_BYTES);
     }
 
@@ -73,11 +89,20 @@ public final class LinkKeys {
         return value.startsWith(PREFIX);
     }
 
-    /** Whether all credentials of the link are encrypted with the current key. */
+    /** The ids of the keys that the link needs, and that are not among these. */
+    public Stream<String> missingIds(LinkDefinition link) {
+        return link.settings().values().stream()
+                .filter(LinkKeys::isEncrypted)
+                .map(value -> value.split(":", 3)[1])
+                .filter(id -> !byId.containsKey(id));
+    }
+
+    /** Whether all credentials of the link are encrypted, and with the current key if there is one. */
     public boolean protects(LinkDefinition link) {
+        String start = currentId.isEmpty() ? PREFIX : PREFIX + currentId + ":";
         return link.settings().entrySet().stream()
                 .allMatch(each -> LinkSettingNames.isShown(each.getKey())
-                        || each.getValue().startsWith(PREFIX + currentId + ":"));
+                        || each.getValue().startsWith(start));
     }
 
     /** Needs a current key. Fails like {@link #decrypt}. */
@@ -106,8 +131,9 @@ public final class LinkKeys {
                 link,
                 (name, value) -> plain(link, name, value)
                         .orElseThrow(() -> LinkException.invalid("cannot decrypt " + name
-                                + ", because it was encrypted with another key, or the stored link was edited. Set "
-                                + SETTING + " to that key, or give the credentials again with rowlock link alter")));
+                                + ", because this node lacks its key, as after a restore, or the stored link was edited."
+                                + " Give the credentials again with rowlock link alter, or set the earlier " + SETTING
+                                + " if there was one")));
     }
 
     /** Leaves the credentials encrypted that these keys cannot decrypt, so that an operator can replace them. */

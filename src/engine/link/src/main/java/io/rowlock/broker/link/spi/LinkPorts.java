@@ -2,6 +2,7 @@ package io.rowlock.broker.link.spi;
 
 import io.rowlock.broker.cluster.link.LinkDefinition;
 import io.rowlock.broker.link.source.LinkClient;
+import io.rowlock.broker.link.source.LinkKeyring;
 import io.rowlock.broker.link.source.LinkKeys;
 import io.rowlock.broker.link.source.SourceNetworks;
 import io.rowlock.net.peer.PeerNetwork;
@@ -13,7 +14,8 @@ import java.util.List;
  *
  * @param copiers in addition to the engine's own
  */
-public record LinkPorts(SourceNetworks networks, LinkReportStore reports, List<MetadataCopier> copiers, LinkKeys keys) {
+public record LinkPorts(
+        SourceNetworks networks, LinkReportStore reports, List<MetadataCopier> copiers, LinkKeyring keyring) {
 
     public LinkPorts {
         copiers = List.copyOf(copiers);
@@ -30,11 +32,15 @@ public record LinkPorts(SourceNetworks networks, LinkReportStore reports, List<M
                 },
                 LinkReportStore.NONE,
                 List.of(),
-                LinkKeys.NONE);
+                LinkKeyring.none());
+    }
+
+    public LinkKeys keys() {
+        return keyring.keys();
     }
 
     /** See {@link LinkClient#open}. */
     public LinkClient open(LinkDefinition link, Clock clock) {
-        return LinkClient.open(link, keys, networks, clock);
+        return LinkClient.open(link, keys(), networks, clock);
     }
 }

@@ -339,7 +339,7 @@ public enum StateKind {
                     RECREATED_TOPIC,
                     OFF_AND_ON),
             reset(
-                    "Links are paused, as the report says. Encrypted credentials need the original cluster's key.",
+                    "Links are paused, as the report says. Give their credentials again, unless both clusters have the same `rowlock.link.secret-key`.",
                     RESTORE)),
     POSITIONS(
             "SQL-stored offsets in an application database",
