@@ -156,10 +156,17 @@ public final class RunningBroker {
                 dependencies.vertx(), ports.clock(), FetcherLimits.responseBytesMax(config.settings()), clientId);
     }
 
-    private PeerNetwork peerNetwork(BrokerConfig config, BrokerPorts ports, @Nullable ClientTls tls) {
+    private PeerNetwork peerNetwork(BrokerConfig config, BrokerPorts ports, ListenerAddress listener) {
         TcpPeerNetwork tcp = network(config, ports, "rowlock-node-" + config.nodeId());
         return new RegisteredProtocolNetwork(
-                tcp, tls == null ? null : tcp.withTls(tls), dependencies.metadata()::image);
+                tcp,
+                withTls(tcp, listener.outgoingTls()),
+                withTls(tcp, listener.unverifiedTls()),
+                dependencies.metadata()::image);
+    }
+
+    private static @Nullable PeerNetwork withTls(TcpPeerNetwork tcp, @Nullable ClientTls tls) {
+        return tls == null ? null : tcp.withTls(tls);
     }
 
     /** The health checks. They are valid from the return of {@link #start} until the call of {@link #stop}. */
@@ -298,7 +305,7 @@ public final class RunningBroker {
                 }
                 return new Peers(
                         broker.authenticated(
-                                peerNetwork(config, ports, peers.get(0).outgoingTls())),
+                                peerNetwork(config, ports, peers.get(0))),
                         reachability.start(),
                         pool("rowlock-probe", 1));
             });

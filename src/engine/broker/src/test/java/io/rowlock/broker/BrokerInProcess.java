@@ -346,7 +346,11 @@ public final class BrokerInProcess implements AutoCloseable {
     }
 
     private int openPeerListener(int wanted) {
-        peerListener = broker.peerListener(vertx, new ListenerAddress("peer", "127.0.0.1", wanted));
+        return openPeerListener(wanted, ListenerSecurity.PLAINTEXT);
+    }
+
+    int openPeerListener(int wanted, ListenerSecurity security) {
+        peerListener = broker.peerListener(vertx, new ListenerAddress("peer", "127.0.0.1", wanted, security));
         return Wait.result(peerListener.start());
     }
 

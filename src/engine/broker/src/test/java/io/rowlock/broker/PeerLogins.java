@@ -33,13 +33,17 @@ final class PeerLogins {
 
     /** Returns the image with a peer endpoint for a node that has registered none. */
     static MetadataImage withPeerPort(MetadataImage image, int nodeId, int port) {
+        return withPeerPort(image, nodeId, port, "PLAINTEXT");
+    }
+
+    static MetadataImage withPeerPort(MetadataImage image, int nodeId, int port, String protocol) {
         NodeInfo node = Objects.requireNonNull(image.node(nodeId));
         NodeInfo listening = new NodeInfo(
                 nodeId,
                 node.brokerEpoch(),
                 node.directoryId(),
                 node.rack(),
-                Map.of("peer", new Endpoint("127.0.0.1", port, "PLAINTEXT")),
+                Map.of("peer", new Endpoint("127.0.0.1", port, protocol)),
                 node.state());
         return image.apply(new MetadataDelta(
                 image.version() + 1, false, image.clusterId(), List.of(listening), List.of(), Set.of()));

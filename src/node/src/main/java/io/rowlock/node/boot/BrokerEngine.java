@@ -1,5 +1,6 @@
 package io.rowlock.node.boot;
 
+import io.rowlock.broker.security.tls.RegisteredProtocolNetwork;
 import io.agroal.api.AgroalDataSource;
 import io.quarkus.agroal.DataSource;
 import io.rowlock.broker.BrokerHealth;
@@ -75,6 +76,7 @@ public class BrokerEngine implements Engine {
     @Override
     public void start(Context context) throws Exception {
         NodeSettings settings = context.settings();
+        checkPeerEncryption(context);
         Map<String, OutboxSource> outboxes =
                 new HashMap<>(Map.of(OutboxSource.CLUSTER, JdbcOutboxSource.pooled(outboxPool)));
         settings.outboxSources().forEach(source -> outboxes.put(source.name(), JdbcOutboxSource.of(source)));
@@ -113,6 +115,18 @@ public class BrokerEngine implements Engine {
         started.stats().alsoReport(probe::report);
         outboxSources = settings.outboxSources();
         broker = started;
+    }
+
+    private static void checkPeerEncryption(Context context) {
+        if (context.settings().listeners(true).stream().anyMatch(peer -> peer.advertised().isSelfSigned())) {
+            RegisteredProtocolNetwork.needingCertificates(context.metadata().image()).ifPresent(node -> {
+                throw new StartupException(
+                        ExitCode.CONFIGURATION,
+                        "Node " + node.id() + " runs the previous release with TLS on its peer listener, and would not"
+                                + " encrypt its requests to this node: keep rowlock.listeners.peer.protocol=SSL and its"
+                                + " certificate until all nodes are upgraded.");
+            });
+        }
     }
 
     private LinkPorts linkPorts(Context context) {

@@ -1,5 +1,6 @@
 package io.rowlock.node.config;
 
+import io.rowlock.broker.cluster.image.Endpoint;
 import io.netty.handler.ssl.ClientAuth;
 import io.rowlock.broker.security.SaslMechanism;
 import io.rowlock.broker.security.SecurityProtocol;
@@ -24,14 +25,21 @@ final class ListenerProtocols {
     private final boolean forPeers;
     private final NodeKey<SecurityProtocol> protocolKey;
     private final SecurityProtocol protocol;
+    private final boolean selfSigned;
 
-    /** @param segment the listener's name as it is written in keys */
-    ListenerProtocols(Config config, String name, String segment) {
+    /**
+     * @param segment the listener's name as it is written in keys
+     * @param clientsUseTls whether any client listener has TLS
+     */
+    ListenerProtocols(Config config, String name, String segment, boolean clientsUseTls) {
         this.config = config;
         this.segment = segment;
         this.forPeers = name.equals(ListenerSettings.PEER);
         this.protocolKey = NodeKeys.LISTENER_PROTOCOL.of(segment);
         this.protocol = protocolKey.read(config);
+        this.selfSigned = forPeers
+                && clientsUseTls
+                && config.getConfigValue(protocolKey.name()).getSourceOrdinal() < 0;
         if (forPeers && protocol.usesSasl()) {
             throw ValueParser.invalid(
                     protocolKey.displayName(),
@@ -40,8 +48,9 @@ final class ListenerProtocols {
         }
     }
 
-    SecurityProtocol protocol() {
-        return protocol;
+    /** The protocol as the node registers it. */
+    String registeredProtocol() {
+        return selfSigned ? Endpoint.SELF_SIGNED_SSL : protocol.name();
     }
 
     List<SaslMechanism> saslMechanisms() {
@@ -53,7 +62,7 @@ final class ListenerProtocols {
         return mechanisms.parse(mechanisms.text(config).orElse(DEFAULT_MECHANISMS));
     }
 
-    /** A plaintext peer listener may name a configuration, with which it connects to nodes that already use TLS. */
+    /** Any peer listener may name a configuration, with which it connects to nodes that use one. */
     @Nullable
     TlsSettings tls() {
         NodeKey<String> nameKey = NodeKeys.TLS_CONFIGURATION_NAME.of(segment);
@@ -67,10 +76,11 @@ final class ListenerProtocols {
                 return null;
             }
         }
-        return new TlsSettings(
-                name.orElse(null),
-                clientAuth.read(config),
-                NodeKeys.TLS_ENGINE.of(segment).read(config));
+        return new TlsSettings(name.orElse(null), clientAuth.read(config), engine());
+    }
+
+    TlsSettings.Engine engine() {
+        return NodeKeys.TLS_ENGINE.of(segment).read(config);
     }
 
     private void requireDefault(NodeKey<?> key, String protocols) {
@@ -78,7 +88,7 @@ final class ListenerProtocols {
                 .filter(value -> !value.equalsIgnoreCase(key.defaultValue()))
                 .isPresent()) {
             throw new InvalidConfigException(key.displayName() + " has no effect, because " + protocolKey.displayName()
-                    + " is " + protocol + ": remove it, or set the protocol to " + protocols + ".");
+                    + " is " + (selfSigned ? "not set" : protocol) + ": remove it, or set the protocol to " + protocols + ".");
         }
     }
 

@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  * @param port to bind, 1 to 65535
  * @param advertised the endpoint that clients and peers connect to
  * @param saslMechanisms empty unless the protocol uses SASL
- * @param tls null unless the protocol uses TLS, or the peer listener names a TLS configuration
+ * @param tls null unless the listener has a configured certificate, or the peer listener names a TLS configuration
+ * @param tlsEngine also for the connections between nodes that need no configuration
  */
 public record ListenerSettings(
         String name,
@@ -22,18 +23,18 @@ public record ListenerSettings(
         int port,
         Endpoint advertised,
         List<SaslMechanism> saslMechanisms,
-        @Nullable TlsSettings tls) {
+        @Nullable TlsSettings tls, TlsSettings.Engine tlsEngine) {
 
     /** The name of the inter-node listener. */
     public static final String PEER = "peer";
 
     /** Creates the settings of a listener without TLS and SASL. */
     public ListenerSettings(String name, String host, int port, Endpoint advertised) {
-        this(name, host, port, advertised, List.of(), null);
+        this(name, host, port, advertised, List.of(), null, TlsSettings.Engine.AUTO);
     }
 
     public SecurityProtocol protocol() {
-        return SecurityProtocol.valueOf(advertised.protocol());
+        return SecurityProtocol.valueOf(advertised.kafkaProtocol());
     }
 
     /** Whether a client can authenticate, with SASL or with a certificate. */

@@ -1,5 +1,6 @@
 package io.rowlock.node.config;
 
+import java.util.Map;
 import io.rowlock.broker.cluster.image.Endpoint;
 import io.rowlock.ports.settings.InvalidConfigException;
 import java.net.InetAddress;
@@ -19,8 +20,11 @@ final class Listeners {
     /** Returns the listeners in the order of their names. */
     static List<ListenerSettings> read(Config config) {
         List<ListenerSettings> listeners = new ArrayList<>();
-        NodeKeys.namesBelow(NodeKeys.LISTENERS, config)
-                .forEach((name, segment) -> listeners.add(listener(config, name, segment)));
+        Map<String, String> segments = NodeKeys.namesBelow(NodeKeys.LISTENERS, config);
+        boolean clientsUseTls = segments.entrySet().stream()
+                .anyMatch(each -> !each.getKey().equals(ListenerSettings.PEER)
+                        && NodeKeys.LISTENER_PROTOCOL.of(each.getValue()).read(config).usesTls());
+        segments.forEach((name, segment) -> listeners.add(listener(config, name, segment, clientsUseTls)));
         for (int i = 0; i < listeners.size(); i++) {
             ListenerSettings one = listeners.get(i);
             listeners.subList(i + 1, listeners.size()).forEach(other -> checkPair(one, other));
@@ -55,7 +59,7 @@ final class Listeners {
         }
     }
 
-    private static ListenerSettings listener(Config config, String name, String segment) {
+    private static ListenerSettings listener(Config config, String name, String segment, boolean clientsUseTls) {
         if (!NAME.matcher(name).matches()) {
             throw new InvalidConfigException(
                     "'" + name + "' is not a valid listener name: write a lower-case letter, and then"
@@ -64,7 +68,7 @@ final class Listeners {
         NodeKey<Integer> portKey = NodeKeys.LISTENER_PORT.of(segment);
         int port = portKey.parse(portKey.text(config).orElse(NodeKeys.DEFAULT_PORTS.getOrDefault(name, "")));
         String host = host(config, NodeKeys.LISTENER_HOST.of(segment));
-        ListenerProtocols security = new ListenerProtocols(config, name, segment);
+        ListenerProtocols security = new ListenerProtocols(config, name, segment, clientsUseTls);
         NodeKey<String> advertisedKey = NodeKeys.ADVERTISED_HOST.of(segment);
         String advertisedHost = advertisedKey
                 .text(config)
@@ -80,9 +84,10 @@ final class Listeners {
                 name,
                 host,
                 port,
-                new Endpoint(advertisedHost, advertisedPort, security.protocol().name()),
+                new Endpoint(advertisedHost, advertisedPort, security.registeredProtocol()),
                 security.saslMechanisms(),
-                security.tls());
+                security.tls(),
+ security.engine());
     }
 
     private static String host(Config config, NodeKey<String> key) {

@@ -91,7 +91,8 @@ public final class NodeKeys {
             "rowlock.listeners.<name>.protocol",
             "PLAINTEXT",
             ListenerProtocols::parseProtocol,
-            "The security protocol: PLAINTEXT, SSL, SASL_PLAINTEXT or SASL_SSL. The listener peer takes only the first two.");
+            "The security protocol: PLAINTEXT, SSL, SASL_PLAINTEXT or SASL_SSL. The listener peer takes only the first two."
+                    + " If its protocol is unset and a client listener has TLS, it uses TLS with a key of its own.");
     static final NodeKey<String> TLS_CONFIGURATION_NAME = new NodeKey<>(
             "rowlock.listeners.<name>.tls-configuration-name",
             "",

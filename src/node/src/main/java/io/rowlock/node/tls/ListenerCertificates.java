@@ -1,5 +1,8 @@
 package io.rowlock.node.tls;
 
+import java.security.GeneralSecurityException;
+import java.io.IOException;
+import io.rowlock.net.tls.ServerTls;
 import io.quarkus.tls.TlsConfiguration;
 import io.quarkus.tls.TlsConfigurationRegistry;
 import io.quarkus.tls.runtime.VertxCertificateHolder;
@@ -82,17 +85,27 @@ public class ListenerCertificates {
     /** Returns the listener as the broker takes it. Call it after {@link #start}. */
     public ListenerAddress address(ListenerSettings listener, PrincipalMappingRules principalMapping) {
         ListenerCertificate certificate = byListener.get(listener.name());
+        ServerTls configured = certificate != null && listener.protocol().usesTls() ? certificate.server() : null;
         ListenerSecurity security = new ListenerSecurity(
                 listener.protocol(),
                 listener.saslMechanisms(),
-                certificate != null && listener.protocol().usesTls() ? certificate.server() : null,
+                listener.advertised().isSelfSigned() ? selfSigned(listener) : configured,
                 principalMapping);
         return new ListenerAddress(
                 listener.name(),
                 listener.host(),
                 listener.port(),
                 security,
-                certificate != null && listener.isForPeers() ? certificate.client() : null);
+                certificate != null && listener.isForPeers() ? certificate.client() : null,
+                listener.isForPeers() ? new SelfSignedTls(listener.tlsEngine()).client() : null);
+    }
+
+    private static ServerTls selfSigned(ListenerSettings listener) {
+        try {
+            return new SelfSignedTls(listener.tlsEngine()).server();
+        } catch (GeneralSecurityException | IOException e) {
+            throw new InvalidConfigException("Listener " + listener.name() + " cannot create a key for TLS: " + e.getMessage() + ".");
+        }
     }
 
     public void read(MetricSink sink) {

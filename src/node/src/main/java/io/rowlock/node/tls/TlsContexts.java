@@ -1,5 +1,7 @@
 package io.rowlock.node.tls;
 
+import javax.net.ssl.TrustManagerFactory;
+import java.security.PrivateKey;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.handler.ssl.OpenSsl;
 import io.netty.handler.ssl.OpenSslContextOption;
@@ -36,22 +38,27 @@ record TlsContexts(
 
     SslContext server(TlsMaterial material) throws GeneralSecurityException, IOException {
         X509Certificate[] chain = material.chain().toArray(X509Certificate[]::new);
-        SslContextBuilder builder = usesBoringSsl(material) && OpenSsl.isAvailable()
+        SslContextBuilder builder = usesBoringSsl(material.key()) && OpenSsl.isAvailable()
                 ? SslContextBuilder.forServer(OpenSslX509KeyManagerFactory.newKeyless(chain))
                         .option(OpenSslContextOption.USE_TASKS, true)
                         .option(OpenSslContextOption.PRIVATE_KEY_METHOD, new HandshakeSigner(material.key()))
                 : SslContextBuilder.forServer(material.key(), chain);
-        return build(builder, material);
+        return build(builder, material.key(), material.trust());
     }
 
     SslContext client(TlsMaterial material) throws GeneralSecurityException, IOException {
-        return build(SslContextBuilder.forClient().keyManager(material.key(), material.chain()), material);
+        return build(SslContextBuilder.forClient().keyManager(material.key(), material.chain()), material.key(), material.trust());
     }
 
-    private SslContext build(SslContextBuilder builder, TlsMaterial material)
+    /** Builds a client that presents no certificate. */
+    SslContext anonymousClient(TrustManagerFactory trust) throws GeneralSecurityException, IOException {
+        return build(SslContextBuilder.forClient(), null, trust);
+    }
+
+    private SslContext build(SslContextBuilder builder, @Nullable PrivateKey key, @Nullable TrustManagerFactory trust)
             throws GeneralSecurityException, IOException {
-        SslContext context = builder.sslProvider(usesBoringSsl(material) ? SslProvider.OPENSSL : SslProvider.JDK)
-                .trustManager(material.trust())
+        SslContext context = builder.sslProvider(usesBoringSsl(key) ? SslProvider.OPENSSL : SslProvider.JDK)
+                .trustManager(trust)
                 .protocols(protocols)
                 .ciphers(cipherSuites)
                 .sessionTimeout(SESSION_SECONDS)
@@ -63,37 +70,37 @@ record TlsContexts(
 
     /** Returns the engine's name for the log, with the reason for a fallback. */
     String describe(TlsMaterial material) throws GeneralSecurityException {
-        if (usesBoringSsl(material)) {
+        if (usesBoringSsl(material.key())) {
             return "BoringSSL";
         }
-        return engine == TlsSettings.Engine.JDK ? "the JDK" : "the JDK, because " + boringSslObstacle(material);
+        return engine == TlsSettings.Engine.JDK ? "the JDK" : "the JDK, because " + boringSslObstacle(material.key());
     }
 
-    private boolean usesBoringSsl(TlsMaterial material) throws GeneralSecurityException {
+    private boolean usesBoringSsl(@Nullable PrivateKey key) throws GeneralSecurityException {
         if (engine == TlsSettings.Engine.JDK) {
             return false;
         }
-        String obstacle = boringSslObstacle(material);
+        String obstacle = boringSslObstacle(key);
         if (obstacle != null && engine == TlsSettings.Engine.BORINGSSL) {
             throw new GeneralSecurityException("tls-engine is boringssl, but " + obstacle);
         }
         return obstacle == null;
     }
 
-    private @Nullable String boringSslObstacle(TlsMaterial material) {
+    private @Nullable String boringSslObstacle(@Nullable PrivateKey key) {
         if (ImageMode.current().isNativeImage()) {
             return "a native executable has no BoringSSL";
         }
         if (!OpenSsl.isAvailable()) {
             return "BoringSSL does not load (" + OpenSsl.unavailabilityCause() + ")";
         }
-        if (!HandshakeSigner.supports(material.key())) {
+        if (key != null && !HandshakeSigner.supports(key)) {
             return "BoringSSL takes only RSA and EC keys";
         }
         // Other nodes and clients probably have the same curve. BoringSSL can still serve those without a certificate.
         if (engine == TlsSettings.Engine.AUTO
-                && material.key() instanceof ECKey key
-                && key.getParams().getOrder().bitLength() > CURVE_BITS_MAX) {
+                && key instanceof ECKey curve
+                && curve.getParams().getOrder().bitLength() > CURVE_BITS_MAX) {
             return "BoringSSL verifies no certificate with the curve P-521";
         }
         return cipherSuites == null ? null : "BoringSSL cannot restrict the cipher-suites of TLS 1.3";

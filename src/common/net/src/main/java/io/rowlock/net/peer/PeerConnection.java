@@ -1,5 +1,7 @@
 package io.rowlock.net.peer;
 
+import org.jspecify.annotations.Nullable;
+import java.security.cert.Certificate;
 import io.rowlock.protocol.ApiKey;
 import io.rowlock.protocol.ApiMessage;
 import java.time.Duration;
@@ -32,6 +34,15 @@ public interface PeerConnection {
      */
     default Executor loop() {
         return Runnable::run;
+    }
+
+    default boolean isEncrypted() {
+        return false;
+    }
+
+    /** Returns the server's certificate if the handshake has accepted it without a trust store, and otherwise null. */
+    default @Nullable Certificate unverifiedCertificate() {
+        return null;
     }
 
     /** Completes when the connection is closed for any reason. Never fails. */

@@ -1,5 +1,9 @@
 package io.rowlock.net.peer;
 
+import javax.net.ssl.SSLPeerUnverifiedException;
+import io.netty.handler.ssl.SslHandler;
+import io.rowlock.net.tls.ClientTls;
+import java.security.cert.Certificate;
 import static java.lang.System.Logger.Level.DEBUG;
 import static java.lang.System.Logger.Level.WARNING;
 
@@ -50,6 +54,8 @@ final class TcpPeerConnection extends ChannelInboundHandlerAdapter implements Pe
     private @Nullable PeerUnreachableException reason;
     private int nextCorrelationId;
     private boolean inactive;
+    private volatile boolean encrypted;
+    private volatile @Nullable Certificate unverified;
 
     /** @param peer the other node's name in messages */
     TcpPeerConnection(Channel channel, ConnectionResources shared, String clientId, String peer) {
@@ -98,6 +104,24 @@ final class TcpPeerConnection extends ChannelInboundHandlerAdapter implements Pe
                 limit,
                 () -> closeWith(peer + " did not respond to " + sent + " within " + limit.toMillis() + " ms", null)));
         ctx.flush();
+    }
+
+    /** Records the outcome of the TLS handshake, before the caller receives this connection. */
+    void handshakeCompleted(ClientTls tls) throws SSLPeerUnverifiedException {
+        encrypted = true;
+        if (tls.verification() == ClientTls.Verification.KEY) {
+            unverified = channel.pipeline().get(SslHandler.class).engine().getSession().getPeerCertificates()[0];
+        }
+    }
+
+    @Override
+    public boolean isEncrypted() {
+        return encrypted;
+    }
+
+    @Override
+    public @Nullable Certificate unverifiedCertificate() {
+        return unverified;
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.rowlock.net.peer;
 
+import javax.net.ssl.SSLPeerUnverifiedException;
+import java.util.Objects;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelInitializer;
@@ -170,13 +172,23 @@ public final class TcpPeerNetwork implements PeerNetwork {
         }
 
         private void handshakeEnded(Future<Channel> ended) {
-            if (ended.isSuccess()) {
-                succeed();
-            } else {
-                String reason = TlsFailures.describe(ended.cause(), "the broker");
-                connected.completeExceptionally(new PeerUnreachableException(
-                        "the TLS handshake with " + peer + " failed: " + reason, false, ended.cause()));
+            if (!ended.isSuccess()) {
+                handshakeFailed(ended.cause());
+                return;
             }
+            try {
+                connection.join().handshakeCompleted(Objects.requireNonNull(tls));
+                succeed();
+            } catch (SSLPeerUnverifiedException e) {
+                connection.join().close();
+                handshakeFailed(e);
+            }
+        }
+
+        private void handshakeFailed(Throwable cause) {
+            String reason = TlsFailures.describe(cause, "the broker");
+            connected.completeExceptionally(
+                    new PeerUnreachableException("the TLS handshake with " + peer + " failed: " + reason, false, cause));
         }
 
         private void succeed() {

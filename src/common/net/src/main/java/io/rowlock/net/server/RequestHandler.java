@@ -14,6 +14,9 @@ public interface RequestHandler {
     /** Called on a TLS connection when its handshake is complete, before the first request. */
     default void handshakeCompleted(SSLSession session) {}
 
+    /** Called instead if TLS is optional, and the client does without it. */
+    default void handshakeSkipped() {}
+
     /** Called when a TLS handshake fails, unless the client only disconnected. The connection closes by itself. */
     default void handshakeFailed(String reason) {}
 

@@ -1,5 +1,7 @@
 package io.rowlock.net.server;
 
+import io.rowlock.net.tls.PlaintextFallback;
+import java.security.cert.Certificate;
 import static java.lang.System.Logger.Level.DEBUG;
 import static java.lang.System.Logger.Level.WARNING;
 
@@ -79,6 +81,13 @@ public final class ServerConnection extends ChannelInboundHandlerAdapter {
     public @Nullable InetSocketAddress remoteAddress() {
         SocketAddress address = channel.remoteAddress();
         return address instanceof InetSocketAddress inet ? inet : null;
+    }
+
+    /** Returns the certificate that this side has presented, or null if the connection has no TLS handshake that shows one. */
+    public @Nullable Certificate localCertificate() {
+        SslHandler tls = channel.pipeline().get(SslHandler.class);
+        Certificate[] chain = tls == null ? null : tls.engine().getSession().getLocalCertificates();
+        return chain == null || chain.length == 0 ? null : chain[0];
     }
 
     /** Returns the connection's event loop. Thread-safe. */
@@ -194,7 +203,10 @@ public final class ServerConnection extends ChannelInboundHandlerAdapter {
 
     @Override
     public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
-        if (event instanceof SslHandshakeCompletionEvent handshake && handshaking) {
+        if (event instanceof PlaintextFallback) {
+            handshaking = false;
+            handler.handshakeSkipped();
+        } else if (event instanceof SslHandshakeCompletionEvent handshake && handshaking) {
             if (handshake.isSuccess()) {
                 handshaking = false;
                 handler.handshakeCompleted(

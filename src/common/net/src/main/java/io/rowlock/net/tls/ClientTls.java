@@ -18,9 +18,23 @@ import org.jspecify.annotations.Nullable;
  * The TLS settings of outgoing connections.
  *
  * @param context called for each connection on its event loop, so that a renewed certificate needs no restart
- * @param verifyHostName whether the server's certificate must name the host that was connected to
  */
-public record ClientTls(Supplier<SslContext> context, boolean verifyHostName) {
+public record ClientTls(Supplier<SslContext> context, Verification verification) {
+
+    /** What a handshake proves about the server. */
+    public enum Verification {
+        /** Its certificate is trusted, and names the host that was connected to. */
+        HOST_NAME,
+        /** Its certificate is trusted. */
+        ISSUER,
+        /** It has the key of its certificate. The context trusts any, so the caller must authenticate that certificate. */
+        KEY
+    }
+
+    /** @param verifyHostName whether the server's certificate must name the host that was connected to */
+    public ClientTls(Supplier<SslContext> context, boolean verifyHostName) {
+        this(context, verifyHostName ? Verification.HOST_NAME : Verification.ISSUER);
+    }
 
     /**
      * Uses the JDK's engine with fixed keys.
@@ -46,9 +60,12 @@ public record ClientTls(Supplier<SslContext> context, boolean verifyHostName) {
      * @return completes with the handshake
      */
     public Future<Channel> install(Channel channel, String host, int port, Executor workers) {
-        SslHandler handler = context.get().newHandler(channel.alloc(), host, port, workers);
+        // Without an address, no session is resumed. A server would not know which certificate a resumed one has.
+        SslHandler handler = verification == Verification.KEY
+                ? context.get().newHandler(channel.alloc(), workers)
+                : context.get().newHandler(channel.alloc(), host, port, workers);
         SSLParameters parameters = handler.engine().getSSLParameters();
-        parameters.setEndpointIdentificationAlgorithm(verifyHostName ? "HTTPS" : "");
+        parameters.setEndpointIdentificationAlgorithm(verification == Verification.HOST_NAME ? "HTTPS" : "");
         handler.engine().setSSLParameters(parameters);
         handler.setHandshakeTimeoutMillis(0);
         new EncryptedInputGate().install(channel, handler);

@@ -30,10 +30,10 @@ public final class PemKeys {
     private static final Pattern CERTIFICATE =
             Pattern.compile("-----BEGIN [A-Z0-9 ]{0,16}CERTIFICATE-----([^-]*+)-----END");
 
-    private static final int SEQUENCE = 0x30;
-    private static final int INTEGER = 0x02;
+    static final int SEQUENCE = 0x30;
+    static final int INTEGER = 0x02;
     private static final int OCTET_STRING = 0x04;
-    private static final int OBJECT_ID = 0x06;
+    static final int OBJECT_ID = 0x06;
     private static final int CURVE = 0xa0;
 
     private static final String RSA = "2a864886f70d010101";
@@ -111,7 +111,7 @@ public final class PemKeys {
     }
 
     /** Writes DER, which has the length in as few bytes as possible. */
-    private static byte[] element(int tag, byte[]... parts) {
+    static byte[] element(int tag, byte[]... parts) {
         int length = Arrays.stream(parts).mapToInt(part -> part.length).sum();
         int lengthBytes = length < 0x80 ? 0 : Integer.BYTES - Integer.numberOfLeadingZeros(length) / Byte.SIZE;
         ByteBuffer out = ByteBuffer.allocate(2 + lengthBytes + length);

@@ -17,10 +17,15 @@ import org.jspecify.annotations.Nullable;
  * @param context called for each connection on its event loop, so that a renewed certificate needs no restart
  * @param clientAuth whether clients are asked for a certificate
  * @param handshakeTimeout a connection is closed if its handshake takes longer
+ * @param optional whether a client may also connect without TLS. The connection's handler then decides what it serves
  */
-public record ServerTls(Supplier<SslContext> context, ClientAuth clientAuth, Duration handshakeTimeout) {
+public record ServerTls(Supplier<SslContext> context, ClientAuth clientAuth, Duration handshakeTimeout, boolean optional) {
 
     public static final Duration DEFAULT_HANDSHAKE_TIMEOUT = Duration.ofSeconds(10);
+
+    public ServerTls(Supplier<SslContext> context, ClientAuth clientAuth, Duration handshakeTimeout) {
+        this(context, clientAuth, handshakeTimeout, false);
+    }
 
     /**
      * Uses the JDK's engine with a fixed key.

@@ -39,6 +39,9 @@ public final class TlsAcceptor {
         }
         handler.setHandshakeTimeoutMillis(tls.handshakeTimeout().toMillis());
         gate.install(channel, handler);
+        if (tls.optional()) {
+            channel.pipeline().addFirst(new PlaintextFallback());
+        }
     }
 
     /** Skips the tasks of a connection that closed while they were queued. */

@@ -8,16 +8,17 @@ import org.jspecify.annotations.Nullable;
  * The address of a listener.
  *
  * @param name the listener's name in the registration
- * @param outgoingTls only for the peer listener: how this node connects to peer listeners that use TLS
+ * @param outgoingTls only for the peer listener: how this node connects to peer listeners that have a configured certificate
+ * @param unverifiedTls only for the peer listener: how it connects to those whose certificate it cannot verify
  */
 public record ListenerAddress(
         String name,
         String host,
         int port,
         ListenerSecurity security,
-        @Nullable ClientTls outgoingTls) {
+        @Nullable ClientTls outgoingTls, @Nullable ClientTls unverifiedTls) {
     public ListenerAddress(String name, String host, int port, ListenerSecurity security) {
-        this(name, host, port, security, null);
+        this(name, host, port, security, null, null);
     }
 
     public ListenerAddress(String name, String host, int port) {

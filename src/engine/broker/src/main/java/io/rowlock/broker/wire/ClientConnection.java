@@ -94,6 +94,7 @@ final class ClientConnection implements RequestHandler {
                 ? new PeerSession(
                         connection,
                         Objects.requireNonNull(authenticator).peers(),
+                        security.isSelfSigned(),
                         authenticator.settings().timeout(),
                         peerLogins,
                         this::admit)

@@ -26,6 +26,9 @@ import java.time.Duration;
  * <p>A connection may stay unauthenticated while the security feature is off, because nodes of release d81aebf cannot authenticate.
  * Once it is on, such a connection is closed at its next request or deadline. A Gateway request names a principal, so it always
  * needs authentication. After a rotation, a connection that has proved the old secret is closed at its next request.
+ *
+ * <p>A self-signed listener serves plaintext until all nodes can encrypt. Such a connection is then closed at its next request or
+ * deadline too.
  */
 final class PeerSession {
 
@@ -57,6 +60,7 @@ final class PeerSession {
     PeerSession(
             ServerConnection connection,
             PeerAuthenticator authenticator,
+            boolean selfSigned,
             Duration timeout,
             PeerLogins logins,
             Runnable onAuthenticated) {
@@ -64,7 +68,7 @@ final class PeerSession {
         this.onAuthenticated = onAuthenticated;
         this.connection = connection;
         this.authenticator = authenticator;
-        this.login = new PeerLogin(authenticator);
+        this.login = new PeerLogin(authenticator, selfSigned);
         this.timeout = timeout;
         if (authenticator.isRequired()) {
             connection.limitFrames(SaslSession.MAX_FRAME_BYTES);
@@ -74,6 +78,12 @@ final class PeerSession {
 
     /** Takes the frame, unless the connection may send other requests than those of the login. */
     boolean take(Exchange exchange) {
+        if (login.isComplete() && login.lacksEncryption()) {
+            connection.pause();
+            connection.close();
+            exchange.completeWithoutResponse();
+            return true;
+        }
         if (login.isComplete() && !login.isRevoked()) {
             return false;
         }
@@ -110,14 +120,16 @@ final class PeerSession {
         byte[] token = ((SaslAuthenticateRequest) api.readRequest(frame, version)).authBytes();
         SaslAuthenticateResponse response = new SaslAuthenticateResponse().setErrorMessage(null);
         try {
-            response.setAuthBytes(login.evaluate(token));
+            response.setAuthBytes(login.evaluate(token, connection.localCertificate()));
         } catch (PeerAuthenticationException e) {
             fail(String.valueOf(e.getMessage()));
             response.setErrorCode(ErrorCode.SASL_AUTHENTICATION_FAILED.code())
                     .setErrorMessage("This listener serves only the nodes of the cluster");
         }
         if (login.isComplete()) {
-            deadline.cancel();
+            if (!login.isProvisional()) {
+                deadline.cancel();
+            }
             connection.limitFrames(Integer.MAX_VALUE);
             logins.add(login.nodeId());
             onAuthenticated.run();
@@ -146,9 +158,9 @@ final class PeerSession {
     }
 
     private void onDeadline() {
-        if (failed) {
+        if (failed || (login.isComplete() && login.lacksEncryption())) {
             connection.close();
-        } else if (authenticator.isRequired()) {
+        } else if (!login.isComplete() && authenticator.isRequired()) {
             fail("authentication did not complete within " + timeout.toMillis() + " ms");
             connection.close();
         } else {

@@ -54,6 +54,12 @@ final class TlsAuthentication implements RequestHandler {
         }
     }
 
+    /** The peer's login decides whether the connection is served. */
+    @Override
+    public void handshakeSkipped() {
+        accept();
+    }
+
     private void accept() {
         accepted = true;
         client.handshakeAccepted();

@@ -38,6 +38,11 @@ public record ListenerSecurity(
         this(protocol, saslMechanisms, tls, PrincipalMappingRules.DEFAULT);
     }
 
+    /** Whether this is a peer listener with a key of its own. No other listener's TLS is optional. */
+    public boolean isSelfSigned() {
+        return tls != null && tls.optional();
+    }
+
     /** Whether a client can have a principal other than {@link Principal#ANONYMOUS}. */
     public boolean authenticates() {
         return protocol.usesSasl() || (tls != null && tls.clientAuth() != ClientAuth.NONE);

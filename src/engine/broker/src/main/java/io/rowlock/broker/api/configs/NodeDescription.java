@@ -59,7 +59,7 @@ public final class NodeDescription {
                         perListener(advertised, endpoint -> "://" + address(endpoint.host(), endpoint.port()))),
                 value(
                         NodeConfigs.LISTENER_SECURITY_PROTOCOL_MAP,
-                        perListener(advertised, endpoint -> ":" + endpoint.protocol())),
+                        perListener(advertised, endpoint -> ":" + endpoint.kafkaProtocol())),
                 value(NodeConfigs.INTER_BROKER_LISTENER_NAME, peer == null ? null : peer.toUpperCase(Locale.ROOT)),
                 value(NodeConfigs.INTER_BROKER_PROTOCOL_VERSION, KAFKA_RELEASE),
                 value(NodeConfigs.LOG_DIRS, logDirectory),

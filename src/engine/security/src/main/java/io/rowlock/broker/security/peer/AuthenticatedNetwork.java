@@ -1,8 +1,8 @@
 package io.rowlock.broker.security.peer;
 
+import java.security.cert.Certificate;
 import io.rowlock.broker.cluster.feature.Feature;
 import io.rowlock.broker.cluster.feature.NodeFeatures;
-import io.rowlock.broker.cluster.image.Endpoint;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.NodeInfo;
 import io.rowlock.broker.cluster.security.ClusterSecret;
@@ -39,30 +39,26 @@ public record AuthenticatedNetwork(PeerNetwork network, PeerAuthenticator authen
     @Override
     public CompletionStage<PeerConnection> connect(String host, int port, Duration limit) {
         MetadataImage image = authenticator.image();
-        List<NodeInfo> targets = image.nodes().stream()
-                .filter(node -> listensAt(node, host, port))
-                .toList();
-        if (!authenticator.isRequired()
+        PeerAddress address = new PeerAddress(host, port);
+        List<NodeInfo> targets = address.nodes(image);
+        boolean skips = !authenticator.isRequired()
                 && targets.stream()
                         .anyMatch(node ->
-                                !NodeFeatures.of(node, image).supported().isEnabled(Feature.SECURITY))) {
-            return network.connect(host, port, limit);
-        }
+                                !NodeFeatures.of(node, image).supported().isEnabled(Feature.SECURITY));
         return network.connect(host, port, limit)
-                .thenCompose(connection -> authenticate(connection, targets).exceptionallyCompose(failure -> {
-                    connection.close();
-                    return CompletableFuture.failedFuture(onFailure(host, port, failure));
-                }));
+                .thenCompose(connection -> skips && connection.unverifiedCertificate() == null
+                        ? CompletableFuture.completedFuture(connection)
+                        : authenticate(connection, address, targets).exceptionallyCompose(failure -> {
+                            connection.close();
+                            return CompletableFuture.failedFuture(onFailure(host, port, failure));
+                        }));
     }
 
-    private static boolean listensAt(NodeInfo node, String host, int port) {
-        Endpoint peer = node.endpoints().get("peer");
-        return peer != null && peer.port() == port && peer.host().equals(host);
-    }
-
-    private CompletionStage<PeerConnection> authenticate(PeerConnection connection, List<NodeInfo> targets) {
+    private CompletionStage<PeerConnection> authenticate(
+            PeerConnection connection, PeerAddress address, List<NodeInfo> targets) {
         long deadline = clock.monotonicNanos() + AUTHENTICATION_TIMEOUT.toNanos();
-        byte[] hello = authenticator.hello();
+        Certificate certificate = connection.unverifiedCertificate();
+        byte[] hello = authenticator.hello(certificate != null);
         return send(connection, hello, deadline).thenCompose(serverHello -> {
             int server = PeerChallenge.nodeId(serverHello);
             // Otherwise this address could relay the challenge to any other node.
@@ -71,12 +67,12 @@ public record AuthenticatedNetwork(PeerNetwork network, PeerAuthenticator authen
                         "node " + server + " responded, but is not registered at that address");
             }
             ClusterSecret secret = authenticator.secrets().current();
-            PeerChallenge challenge = new PeerChallenge(secret, hello, serverHello);
+            PeerChallenge challenge = new PeerChallenge(secret, hello, serverHello, certificate);
             return send(connection, challenge.proof(Side.CLIENT), deadline).thenApply(proof -> {
                 if (!challenge.matches(Side.SERVER, proof)) {
                     throw PeerChallenge.mismatch();
                 }
-                authenticator.connected(connection, secret);
+                authenticator.connected(connection, address, secret);
                 return connection;
             });
         });
@@ -94,7 +90,7 @@ public record AuthenticatedNetwork(PeerNetwork network, PeerAuthenticator authen
                     SaslAuthenticateResponse response = (SaslAuthenticateResponse) message;
                     if (response.errorCode() != 0) {
                         throw new PeerAuthenticationException(
-                                "the peer rejected this node; check that both use the same database");
+                                "the peer rejected this node; check that both use the same database, and that no proxy terminates their TLS");
                     }
                     return response.authBytes();
                 });

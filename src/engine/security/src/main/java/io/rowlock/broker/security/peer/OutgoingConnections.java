@@ -1,35 +1,47 @@
 package io.rowlock.broker.security.peer;
 
+import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.security.ClusterSecret;
+import io.rowlock.broker.cluster.security.ClusterSecrets;
 import io.rowlock.net.peer.PeerConnection;
-import java.util.LinkedHashMap;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 
-/** The open connections that this node has authenticated, with the secret of each. Thread-safe. */
+/** The open connections that this node has authenticated. Thread-safe. */
 final class OutgoingConnections {
 
-    private final Map<PeerConnection, ClusterSecret> secrets = new LinkedHashMap<>();
+    record Outgoing(PeerConnection connection, PeerAddress address, ClusterSecret secret) {
 
-    void add(PeerConnection connection, ClusterSecret secret) {
-        synchronized (this) {
-            secrets.put(connection, secret);
+        /** Closes the connection if a new one would have another secret, or would have TLS. Its user connects again. */
+        void closeIfOutdated(MetadataImage image) {
+            boolean rotated = image.entries()
+                    .get(ClusterSecrets.STORED)
+                    .filter(secrets -> !secrets.current().equals(secret))
+                    .isPresent();
+            if (rotated || (!connection.isEncrypted() && address.usesTls(image))) {
+                connection.close();
+            }
         }
-        connection.closed().thenRun(() -> remove(connection));
     }
 
-    private synchronized void remove(PeerConnection connection) {
-        secrets.remove(connection);
+    private final List<Outgoing> open = new ArrayList<>();
+
+    void add(Outgoing outgoing) {
+        synchronized (this) {
+            open.add(outgoing);
+        }
+        outgoing.connection().closed().thenRun(() -> remove(outgoing));
     }
 
-    /** Closes those that use another secret. Their users connect again. */
-    void closeAllBut(ClusterSecret current) {
-        notUsing(current).forEach(PeerConnection::close);
+    private synchronized void remove(Outgoing outgoing) {
+        open.remove(outgoing);
     }
 
-    private synchronized List<PeerConnection> notUsing(ClusterSecret current) {
-        return secrets.keySet().stream()
-                .filter(connection -> !current.equals(secrets.get(connection)))
-                .toList();
+    void closeOutdated(MetadataImage image) {
+        all().forEach(outgoing -> outgoing.closeIfOutdated(image));
+    }
+
+    private synchronized List<Outgoing> all() {
+        return List.copyOf(open);
     }
 }

@@ -23,6 +23,7 @@ public final class PeerAuthenticator {
     private final Supplier<MetadataImage> image;
     private final AuditLog audit;
     private final OutgoingConnections outgoing = new OutgoingConnections();
+    private volatile boolean requiresEncryption;
 
     public PeerAuthenticator(int nodeId, Supplier<MetadataImage> image, Clock clock) {
         this.nodeId = nodeId;
@@ -42,29 +43,42 @@ public final class PeerAuthenticator {
     }
 
     /**
+     * Whether a self-signed listener rejects plaintext, which it accepts while a node of release 5bdda9de may run. It stays true
+     * even if a restore of PostgreSQL brings back the metadata from before the upgrade.
+     */
+    public boolean requiresEncryption() {
+        if (!requiresEncryption && FeatureLevels.finalizedIn(image.get()).isEnabled(Feature.SAFE_DEFAULTS)) {
+            requiresEncryption = true;
+        }
+        return requiresEncryption;
+    }
+
+    /**
      * A metadata listener that closes this node's connections when it switches to a new secret. An idle connection would otherwise
-     * fail its first request after the rotation, and the other side has proved only the old secret.
+     * fail its first request after the rotation, and the other side has proved only the old secret. It also closes the plaintext
+     * connections to a node that has registered with TLS.
      */
     public void onChange(MetadataImage previous, MetadataImage next, MetadataDelta delta) {
-        if (!previous.entries().get(ClusterSecrets.STORED).equals(next.entries().get(ClusterSecrets.STORED))) {
-            next.entries().get(ClusterSecrets.STORED).ifPresent(secrets -> outgoing.closeAllBut(secrets.current()));
+        requiresEncryption();
+        if (!delta.nodes().isEmpty()
+                || !previous.entries().get(ClusterSecrets.STORED).equals(next.entries().get(ClusterSecrets.STORED))) {
+            outgoing.closeOutdated(next);
         }
     }
 
-    /** Records an outgoing connection. Closes it if this node has switched the secret during the challenge. */
-    void connected(PeerConnection connection, ClusterSecret secret) {
-        outgoing.add(connection, secret);
-        if (!secret.equals(secrets().current())) {
-            connection.close();
-        }
+    /** Records an outgoing connection. Closes it if the metadata has outdated it during the challenge. */
+    void connected(PeerConnection connection, PeerAddress address, ClusterSecret secret) {
+        var added = new OutgoingConnections.Outgoing(connection, address, secret);
+        outgoing.add(added);
+        added.closeIfOutdated(image.get());
     }
 
     MetadataImage image() {
         return image.get();
     }
 
-    byte[] hello() {
-        return PeerChallenge.hello(nodeId);
+    byte[] hello(boolean bound) {
+        return PeerChallenge.hello(nodeId, bound);
     }
 
     /** Whether a peer that has proved {@code secret} may still send requests. */

@@ -1,5 +1,6 @@
 package io.rowlock.broker.security.peer;
 
+import java.security.cert.Certificate;
 import io.rowlock.broker.cluster.security.ClusterSecret;
 import io.rowlock.broker.security.peer.PeerChallenge.Side;
 import org.jspecify.annotations.Nullable;
@@ -8,29 +9,40 @@ import org.jspecify.annotations.Nullable;
 public final class PeerLogin {
 
     private final PeerAuthenticator authenticator;
+    private final boolean selfSigned;
     private final byte[] serverHello;
     private byte @Nullable [] clientHello;
     private int nodeId = -1;
     private @Nullable ClusterSecret proved;
 
-    public PeerLogin(PeerAuthenticator authenticator) {
+    /** @param selfSigned whether the listener has a key of its own, which only a bound proof authenticates */
+    public PeerLogin(PeerAuthenticator authenticator, boolean selfSigned) {
+        this.selfSigned = selfSigned;
         this.authenticator = authenticator;
-        this.serverHello = authenticator.hello();
+        this.serverHello = authenticator.hello(false);
     }
 
     /**
      * Returns the response to the client's next token. The listener proves the secret that the client has proved.
      *
+     * @param certificate the one that the listener has presented on this connection, if any
      * @throws PeerAuthenticationException if the token is wrong. The caller must then close the connection
      */
-    public byte[] evaluate(byte[] token) {
+    public byte[] evaluate(byte[] token, @Nullable Certificate certificate) {
         if (clientHello == null) {
             nodeId = PeerChallenge.nodeId(token);
             clientHello = token;
             return serverHello;
         }
+        boolean bound = PeerChallenge.isBound(clientHello);
+        if (bound && certificate == null) {
+            throw new PeerAuthenticationException("the other node uses TLS, but a proxy has terminated it");
+        }
+        if (lacksEncryption()) {
+            throw new PeerAuthenticationException("the other node does not encrypt the connection");
+        }
         for (ClusterSecret secret : authenticator.secrets().accepted()) {
-            PeerChallenge challenge = new PeerChallenge(secret, clientHello, serverHello);
+            PeerChallenge challenge = new PeerChallenge(secret, clientHello, serverHello, bound ? certificate : null);
             if (challenge.matches(Side.CLIENT, token)) {
                 proved = secret;
                 return challenge.proof(Side.SERVER);
@@ -46,6 +58,15 @@ public final class PeerLogin {
 
     public boolean isComplete() {
         return proved != null;
+    }
+
+    /** Whether the client does without the encryption that this listener requires once all nodes support it. */
+    public boolean isProvisional() {
+        return selfSigned && (clientHello == null || !PeerChallenge.isBound(clientHello));
+    }
+
+    public boolean lacksEncryption() {
+        return isProvisional() && authenticator.requiresEncryption();
     }
 
     /** Whether a rotation has removed the secret that the client proved. */
