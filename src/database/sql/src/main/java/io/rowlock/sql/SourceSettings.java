@@ -79,7 +79,16 @@ public record SourceSettings(
             properties.put("password", password);
         }
         // DriverManager would not find the driver from every class loader.
-        return JdbcHosts.connect(url, each -> Objects.requireNonNull(new Driver().connect(each, properties)));
+        return JdbcHosts.connect(url, each -> {
+            try {
+                return Objects.requireNonNull(new Driver().connect(each, properties));
+            } catch (SQLException e) {
+                throw DatabaseTls.isMissing(e)
+                        ? new SQLException(
+                                e.getMessage() + " " + DatabaseTls.advice("the URL of the database"), e.getSQLState(), e)
+                        : e;
+            }
+        });
     }
 
     @Override

@@ -80,6 +80,15 @@ public record NodeSettings(
         return listeners.stream().filter(one -> one.isForPeers() == forPeers).toList();
     }
 
+    /** Whether a client listener has TLS, so that the node's other traffic must be encrypted too. */
+    public boolean encryptsClients() {
+        return encryptsClients(listeners);
+    }
+
+    private static boolean encryptsClients(List<ListenerSettings> listeners) {
+        return listeners.stream().anyMatch(one -> !one.isForPeers() && one.protocol().usesTls());
+    }
+
     /**
      * @param diskBytes the size of the data directory's file system; 0 if it reports none
      * @throws InvalidConfigException if the disk reserve leaves no room for any record
@@ -123,7 +132,7 @@ public record NodeSettings(
                 bucket,
                 broker,
                 administrator,
-                OutboxSources.read(config),
+                OutboxSources.read(config, encryptsClients(listeners)),
                 new LinkKeys(
                         NodeKeys.LINK_KEY.find(config).orElse(null),
                         NodeKeys.LINK_PREVIOUS_KEY.find(config).orElse(null)),

@@ -1,5 +1,6 @@
 package io.rowlock.node.config;
 
+import io.rowlock.sql.DatabaseTls;
 import io.rowlock.broker.security.Principal;
 import io.rowlock.ports.settings.InvalidConfigException;
 import io.rowlock.sql.PasswordFile;
@@ -13,17 +14,18 @@ final class OutboxSources {
     private OutboxSources() {}
 
     /** Returns the sources in order of their names. */
-    static List<SourceSettings> read(Config config) {
+    static List<SourceSettings> read(Config config, boolean clientsUseTls) {
         return NodeKeys.namesBelow(NodeKeys.SOURCES, config).entrySet().stream()
-                .map(source -> read(config, source.getKey(), source.getValue()))
+                .map(source -> read(config, source.getKey(), source.getValue(), clientsUseTls))
                 .toList();
     }
 
-    private static SourceSettings read(Config config, String name, String segment) {
+    private static SourceSettings read(Config config, String name, String segment, boolean clientsUseTls) {
         String key = NodeKeys.SOURCES + name;
         String url = NodeKeys.SOURCE_URL
                 .of(segment)
                 .find(config)
+                .map(written -> clientsUseTls && DatabaseTls.isNeeded(written, List.of()) ? DatabaseTls.require(written) : written)
                 .orElseThrow(() -> new InvalidConfigException(
                         key + ".url is not set: write the JDBC URL of the application's database."));
         String username = NodeKeys.SOURCE_USERNAME.of(segment).find(config).orElse(null);

@@ -1,5 +1,6 @@
 package io.rowlock.store.database;
 
+import io.rowlock.sql.DatabaseTls;
 import io.rowlock.ports.DidYouMean;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -165,6 +166,13 @@ final class ConnectionSettings {
 
     private static String fold(String name) {
         return name.replaceAll("[._-]", "").toLowerCase(Locale.ROOT);
+    }
+
+    /** Requires TLS to a server on another machine, unless the operator has chosen a mode. */
+    void requireTls() {
+        if (DatabaseTls.isNeeded(url.text(), properties.keySet())) {
+            properties.put(DatabaseTls.MODE, DatabaseTls.REQUIRE);
+        }
     }
 
     String url() {

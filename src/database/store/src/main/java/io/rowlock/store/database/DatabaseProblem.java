@@ -1,5 +1,6 @@
 package io.rowlock.store.database;
 
+import io.rowlock.sql.DatabaseTls;
 import java.io.FileNotFoundException;
 import java.net.SocketException;
 import java.net.URL;
@@ -59,7 +60,9 @@ public final class DatabaseProblem extends Exception {
         }
         String state = Objects.requireNonNullElse(failure.getSQLState(), "");
         String reason = describe(failure);
-        String advice = permanentAdvice(state, reason, causes);
+        String advice = DatabaseTls.isMissing(failure)
+                ? DatabaseTls.advice("quarkus.datasource.jdbc.url")
+                : permanentAdvice(state, reason, causes);
         if (advice != null) {
             return new DatabaseProblem(reason, advice, false, failure);
         }

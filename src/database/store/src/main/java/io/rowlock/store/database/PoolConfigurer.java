@@ -1,5 +1,6 @@
 package io.rowlock.store.database;
 
+import io.rowlock.sql.DatabaseTls;
 import io.agroal.api.AgroalDataSource;
 import io.agroal.api.configuration.AgroalConnectionFactoryConfiguration;
 import io.agroal.api.configuration.AgroalConnectionFactoryConfiguration.TransactionIsolation;
@@ -71,6 +72,9 @@ class PoolConfigurer extends PostgreSQLAgroalConnectionConfigurer {
         ConnectionSettings settings =
                 new ConnectionSettings(pool, shared(), new Configured(own.jdbcUrl(), properties, own.initialSql()));
         settings.warnings().forEach(this::warnOnce);
+        if (Boolean.getBoolean(DatabaseTls.ENFORCED)) {
+            settings.requireTls();
+        }
         String nodeId = config.getOptionalValue("rowlock.node-id", String.class).orElse("");
         AgroalConnectionFactoryConfigurationSupplier factory = DirectConnections.withLoginOf(own)
                 .jdbcUrl(settings.url())

@@ -1,5 +1,6 @@
 package io.rowlock.store.database;
 
+import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.store.database.ConnectionSettings.Configured;
@@ -70,6 +71,22 @@ class ConnectionSettingsTest {
                 .contains("SET statement_timeout = '7s'", "SET ROLE own")
                 .doesNotContain("shared");
         assertThat(settings.warnings()).isEmpty();
+    }
+
+    @Test
+    void tlsIsRequiredForEachDatasourceWithARemoteServerAndNoMode() {
+        Configured pooler = new Configured("jdbc:postgresql://localhost:6432/rowlock", Map.of(), "");
+        Configured direct = new Configured("jdbc:postgresql://db/rowlock", Map.of(), "");
+        List<ConnectionSettings> all = List.of(
+                new ConnectionSettings(Pool.METADATA, pooler, pooler),
+                new ConnectionSettings(Pool.LEASE, pooler, direct),
+                settings(Pool.LEASE, direct.url(), Map.of("sslmode", "verify-full")));
+
+        all.forEach(ConnectionSettings::requireTls);
+
+        assertThat(all)
+                .map(each -> each.properties().getOrDefault("sslmode", "unset"))
+                .containsExactly("unset", "require", "verify-full");
     }
 
     @Test

@@ -24,7 +24,7 @@ class DatabaseProblemTest {
             08P01 | FATAL: no such database: x                              | false | Create the database
             3D000 | FATAL: database "x" does not exist                      | false | Create the database
             28000 | FATAL: connection requires a valid client certificate   | false | sslcert
-            08004 | The server does not support SSL.                        | false | sslmode
+            08004 | The server does not support SSL.                        | false | add sslmode=disable
             42501 | FATAL: permission denied for database "x"               | false | Grant
             42704 | FATAL: unrecognized configuration parameter "x"         | false | new-connection-sql
             53300 | FATAL: too many connections for role "x"                | true  | 4 connections

@@ -1,5 +1,7 @@
 package io.rowlock.node.config.files;
 
+import io.rowlock.sql.DatabaseTls;
+import io.rowlock.node.config.NodeSettings;
 import io.rowlock.store.database.PasswordFilePlugin;
 import java.util.HashMap;
 import java.util.Map;
@@ -11,9 +13,13 @@ final class DriverLogin {
     private DriverLogin() {}
 
     /** The login to the cluster's database. */
-    static Map<String, String> ofCluster(Config config) {
+    static Map<String, String> ofCluster(Config config, NodeSettings settings) {
         Map<String, String> login = read(config, "quarkus.datasource.");
         PasswordFilePlugin.driverProperties(config).forEach(login::putIfAbsent);
+        String url = settings.databaseUrl();
+        if (url != null && settings.encryptsClients() && DatabaseTls.isNeeded(url, login.keySet())) {
+            login.put(DatabaseTls.MODE, DatabaseTls.REQUIRE);
+        }
         return login;
     }
 

@@ -1,5 +1,6 @@
 package io.rowlock.node.config.files;
 
+import io.rowlock.sql.DatabaseTls;
 import io.quarkus.runtime.configuration.ConfigUtils;
 import io.rowlock.node.config.ConfigFailures;
 import io.rowlock.node.config.NodeKeys;
@@ -61,6 +62,7 @@ public final class NodeConfigReader {
                 Installation.ofProcess(),
                 argumentNames);
         FileOverlays.publish(files.overlays());
+        System.setProperty(DatabaseTls.ENFORCED, Boolean.toString(result.settings().encryptsClients()));
         return result;
     }
 
@@ -176,7 +178,7 @@ public final class NodeConfigReader {
         new SettingNames(config, argumentNames, warnings::add).check();
         checkValues(config, warnings);
         NodeSettings settings = NodeSettings.read(config, dataDirectory, warnings::add);
-        return new Result(settings, warnings, () -> DriverLogin.ofCluster(config));
+        return new Result(settings, warnings, () -> DriverLogin.ofCluster(config, settings));
     }
 
     private static String text(SmallRyeConfig config, String key, String fallback) {

@@ -355,6 +355,38 @@ class NodeConfigReaderTest {
     }
 
     @Test
+    void tlsForClientsEncryptsThePeerListenerUnlessItsProtocolIsSet() {
+        assertThat(peerProtocol(read("rowlock.listeners.client.protocol", "SASL_PLAINTEXT"))).isEqualTo("PLAINTEXT");
+        file.put("rowlock.listeners.secure.port", "9095");
+        assertThat(peerProtocol(read("rowlock.listeners.secure.protocol", "SASL_SSL"))).isEqualTo(Endpoint.SELF_SIGNED_SSL);
+        for (String explicit : List.of("PLAINTEXT", "SSL")) {
+            assertThat(peerProtocol(read("rowlock.listeners.peer.protocol", explicit))).isEqualTo(explicit);
+        }
+        file.remove("rowlock.listeners.peer.protocol");
+        environment.put("ROWLOCK_LISTENERS_PEER_PROTOCOL", "PLAINTEXT");
+        assertThat(peerProtocol(read().settings())).isEqualTo("PLAINTEXT");
+    }
+
+    private static String peerProtocol(NodeSettings settings) {
+        return settings.listeners(true).get(0).advertised().protocol();
+    }
+
+    @Test
+    void tlsForClientsRequiresTlsToRemoteDatabases() {
+        file.put("quarkus.datasource.jdbc.url", "jdbc:postgresql://db/rowlock");
+        file.put("rowlock.outbox.sources.a.url", "jdbc:postgresql://db/a");
+        file.put("rowlock.outbox.sources.b.url", "jdbc:postgresql://db/b?sslmode=disable");
+        assertThat(read().databaseLogin().get()).doesNotContainKey("sslmode");
+        assertThat(read().settings().outboxSources().get(0).url()).endsWith("/a");
+
+        file.put("rowlock.listeners.client.protocol", "SASL_SSL");
+        assertThat(read().databaseLogin().get()).containsEntry("sslmode", "require");
+        assertThat(read().settings().outboxSources())
+                .map(source -> source.url())
+                .containsExactly("jdbc:postgresql://db/a?sslmode=require", "jdbc:postgresql://db/b?sslmode=disable");
+    }
+
+    @Test
     void thePeerListenerTakesNoSasl() {
         assertThatThrownBy(() -> read("rowlock.listeners.peer.protocol", "SASL_SSL"))
                 .hasMessageContaining("write PLAINTEXT or SSL");
