@@ -52,6 +52,17 @@ public record TestCertificate(PrivateKey key, X509Certificate certificate) {
         return sign(pair, name, pair.getPrivate(), name, inFuture(VALIDITY.multipliedBy(2)), hex(IS_AUTHORITY));
     }
 
+    /** Certifies the name and the key of an authority, which may be this one, for another time. */
+    public TestCertificate renew(TestCertificate authority, Duration validFor) throws GeneralSecurityException {
+        return sign(
+                new KeyPair(authority.certificate.getPublicKey(), authority.key),
+                authority.certificate.getSubjectX500Principal(),
+                key,
+                certificate.getSubjectX500Principal(),
+                inFuture(validFor),
+                hex(IS_AUTHORITY));
+    }
+
     /** Issues the certificate of another authority. */
     public TestCertificate intermediate(String distinguishedName) throws GeneralSecurityException {
         return sign(

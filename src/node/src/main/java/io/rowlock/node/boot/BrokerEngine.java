@@ -1,5 +1,9 @@
 package io.rowlock.node.boot;
 
+import java.time.Instant;
+import io.rowlock.broker.cluster.link.LinkDefinition;
+import io.rowlock.node.tls.CertificateExpiries;
+import io.rowlock.node.tls.ConfiguredCertificates;
 import io.rowlock.broker.security.tls.RegisteredProtocolNetwork;
 import io.agroal.api.AgroalDataSource;
 import io.quarkus.agroal.DataSource;
@@ -49,6 +53,7 @@ import org.jspecify.annotations.Nullable;
 public class BrokerEngine implements Engine {
 
     private final ListenerCertificates certificates;
+    private final ConfiguredCertificates otherCertificates;
     private final AgroalDataSource outboxPool;
     private final NodeRegistry registry;
     private final LinkReportStore linkReports;
@@ -60,6 +65,7 @@ public class BrokerEngine implements Engine {
 
     BrokerEngine(
             ListenerCertificates certificates,
+            ConfiguredCertificates otherCertificates,
             @DataSource("coordinator") AgroalDataSource outboxPool,
             NodeRegistry registry,
             LinkReportStore linkReports,
@@ -71,6 +77,7 @@ public class BrokerEngine implements Engine {
         this.linkReports = linkReports;
         this.outboxPool = outboxPool;
         this.certificates = certificates;
+        this.otherCertificates = otherCertificates;
     }
 
     @Override
@@ -80,6 +87,7 @@ public class BrokerEngine implements Engine {
         Map<String, OutboxSource> outboxes =
                 new HashMap<>(Map.of(OutboxSource.CLUSTER, JdbcOutboxSource.pooled(outboxPool)));
         settings.outboxSources().forEach(source -> outboxes.put(source.name(), JdbcOutboxSource.of(source)));
+        LinkPorts links = linkPorts(context);
         RunningBroker started = RunningBroker.start(
                 new BrokerConfig(
                         settings.nodeId(),
@@ -105,16 +113,32 @@ public class BrokerEngine implements Engine {
                         outboxes),
                 addresses(settings, true),
                 addresses(settings, false),
-                linkPorts(context));
+                links);
         // The tracing module is optional. It is active only if OpenTelemetry's agent is attached.
         ServiceLoader.load(RequestTrace.class)
                 .findFirst()
                 .filter(RequestTrace::isOn)
                 .ifPresent(started::trace);
-        started.alsoRead(certificates::read);
+        watchCertificates(context, links, started);
         started.stats().alsoReport(probe::report);
         outboxSources = settings.outboxSources();
         broker = started;
+    }
+
+    private void watchCertificates(Context context, LinkPorts links, RunningBroker started) {
+        Clock clock = context.environment().clock();
+        otherCertificates.start(
+                context.settings(),
+                () -> LinkDefinition.in(context.metadata().image()).values().stream()
+                        .map(links.keys()::decryptIfPossible)
+                        .toList(),
+                Instant.ofEpochMilli(clock.wallMillis()));
+        CertificateExpiries expiries = new CertificateExpiries(
+                () -> Stream.concat(certificates.uses().stream(), otherCertificates.uses().stream())
+                        .toList(),
+                clock);
+        started.alsoRead(expiries::read);
+        started.stats().alsoReport(alerts -> expiries.report(context.settings().nodeId(), alerts));
     }
 
     private static void checkPeerEncryption(Context context) {
@@ -224,6 +248,7 @@ public class BrokerEngine implements Engine {
 
     @Override
     public void stop() throws Exception {
+        otherCertificates.stop();
         RunningBroker running = broker;
         try (ObjectStore closing = store) {
             if (running != null) {

@@ -1,5 +1,6 @@
 package io.rowlock.node.tls;
 
+import io.rowlock.node.config.ListenerSettings;
 import static java.lang.System.Logger.Level.ERROR;
 import static java.lang.System.Logger.Level.INFO;
 import static java.lang.System.Logger.Level.WARNING;
@@ -25,7 +26,7 @@ final class ListenerCertificate {
     private static final System.Logger LOG = System.getLogger(ListenerCertificate.class.getName());
 
     private record Loaded(
-            String fingerprint, TlsMaterial material, Instant expiry, SslContext server, SslContext client) {}
+            String fingerprint, TlsMaterial material, CertificateDependencies dependencies, SslContext server, SslContext client) {}
 
     private final String listener;
     private final TlsSettings settings;
@@ -65,8 +66,8 @@ final class ListenerCertificate {
         return new ClientTls(() -> loaded.client(), !algorithm.equalsIgnoreCase("NONE"));
     }
 
-    Instant expiry() {
-        return loaded.expiry();
+    CertificateExpiries.Use use() {
+        return new CertificateExpiries.Use(listener, "listener " + listener, loaded.dependencies());
     }
 
     /** Switches to the files' content if it has changed and is usable. Logs each problem once. Blocks. */
@@ -109,7 +110,7 @@ final class ListenerCertificate {
         Loaded next = new Loaded(
                 fingerprint,
                 material,
-                material.nextExpiry(now()),
+                material.dependencies(settings.clientAuth() != ClientAuth.NONE || listener.equals(ListenerSettings.PEER), now()),
                 contexts.server(material),
                 contexts.client(material));
         LOG.log(

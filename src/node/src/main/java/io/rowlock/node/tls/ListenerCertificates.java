@@ -7,8 +7,6 @@ import io.quarkus.tls.TlsConfiguration;
 import io.quarkus.tls.TlsConfigurationRegistry;
 import io.quarkus.tls.runtime.VertxCertificateHolder;
 import io.rowlock.broker.assembly.ListenerAddress;
-import io.rowlock.broker.metrics.BrokerMetrics;
-import io.rowlock.broker.metrics.MetricSink;
 import io.rowlock.broker.security.ListenerSecurity;
 import io.rowlock.broker.security.PrincipalMappingRules;
 import io.rowlock.node.config.ListenerSettings;
@@ -108,8 +106,7 @@ public class ListenerCertificates {
         }
     }
 
-    public void read(MetricSink sink) {
-        byListener.forEach((listener, certificate) -> sink.value(
-                BrokerMetrics.CERTIFICATE_EXPIRY, certificate.expiry().getEpochSecond(), listener));
+    public List<CertificateExpiries.Use> uses() {
+        return byListener.values().stream().map(ListenerCertificate::use).toList();
     }
 }

@@ -1,12 +1,12 @@
 package io.rowlock.node.tls;
 
+import javax.net.ssl.X509TrustManager;
 import java.security.GeneralSecurityException;
 import java.security.PrivateKey;
 import java.security.Signature;
 import java.security.SignatureException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
-import java.util.Comparator;
 import java.util.List;
 import javax.net.ssl.TrustManagerFactory;
 import org.jspecify.annotations.Nullable;
@@ -27,13 +27,12 @@ record TlsMaterial(
         return chain.get(0).getNotAfter().toInstant();
     }
 
-    /** Returns when the next certificate of the chain expires. It ignores issuers that had expired when the files were loaded. */
-    Instant nextExpiry(Instant loaded) {
-        return chain.stream()
-                .map(certificate -> certificate.getNotAfter().toInstant())
-                .filter(end -> end.isAfter(loaded) && end.isBefore(expiry()))
-                .min(Comparator.naturalOrder())
-                .orElse(expiry());
+    /** @param verifies whether the trust store verifies the certificates of clients or other nodes */
+    CertificateDependencies dependencies(boolean verifies, Instant loaded) {
+        List<X509Certificate> trusted = trust == null
+                ? List.of()
+                : List.of(((X509TrustManager) trust.getTrustManagers()[0]).getAcceptedIssuers());
+        return CertificateDependencies.of(chain, trusted, verifies, loaded);
     }
 
     /** Clients can do without an expired issuer if they trust a certificate before it, as with a cross-signed root. */

@@ -21,13 +21,9 @@ class TlsMaterialTest {
         Instant later = now.plus(Duration.ofDays(3));
 
         assertThat(material.expiredIssuers(now)).isEmpty();
-        assertThat(material.nextExpiry(now))
-                .isEqualTo(issuer.certificate().getNotAfter().toInstant());
 
         material.verify(later);
         assertThat(material.expiredIssuers(later)).containsExactly(issuer.certificate());
-        assertThat(material.nextExpiry(later))
-                .isEqualTo(own.certificate().getNotAfter().toInstant());
 
         assertThatThrownBy(() -> material.verify(now.plus(Duration.ofDays(5)))).hasMessageContaining("CN=node expired");
     }

@@ -1,5 +1,8 @@
 package io.rowlock.store.database;
 
+import org.postgresql.Driver;
+import java.util.Properties;
+import java.util.Objects;
 import io.agroal.api.AgroalDataSource;
 import io.agroal.api.AgroalDataSource.FlushMode;
 import io.agroal.api.configuration.AgroalConnectionFactoryConfiguration.TransactionIsolation;
@@ -68,6 +71,14 @@ public final class Pools {
     /** The default datasource comes first. */
     public Map<Pool, AgroalDataSource> all() {
         return all;
+    }
+
+    /** Returns what the driver reads from each datasource's URL and properties. */
+    public List<Properties> driverProperties() {
+        return all.values().stream()
+                .map(DirectConnections::factoryOf)
+                .map(factory -> Objects.requireNonNull(Driver.parseURL(factory.jdbcUrl(), factory.jdbcProperties())))
+                .toList();
     }
 
     /** Closes the connections of all pools. */

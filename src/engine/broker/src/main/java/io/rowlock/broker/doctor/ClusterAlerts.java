@@ -19,8 +19,6 @@ import io.rowlock.broker.transaction.TransactionCoordinator;
 import io.rowlock.protocol.acl.ResourceType;
 import io.rowlock.protocol.message.DescribeProblemsResponse.DescribedProblem;
 import io.rowlock.protocol.message.NodeStatsResponse.StatsAlert;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.LinkedHashSet;
@@ -44,7 +42,6 @@ public final class ClusterAlerts {
             BrokerMetrics.SUPER_USERS_ONLY,
             BrokerMetrics.UNDER_MIN_ISR,
             BrokerMetrics.PARTITIONS,
-            BrokerMetrics.CERTIFICATE_EXPIRY,
             BrokerMetrics.TRANSACTION_AGE,
             BrokerMetrics.OUTBOX_FAILING,
             BrokerMetrics.OUTBOX_AGE,
@@ -57,7 +54,6 @@ public final class ClusterAlerts {
     static final long OUTBOX_DELAY_SECONDS = 60;
     static final long LINK_LAG_SECONDS = 60;
 
-    private static final Duration CERTIFICATE_WARNING = Duration.ofDays(7);
     private static final int NO_NODE = -1;
     private static final int ABSENCES_MAX = 10;
 
@@ -316,21 +312,6 @@ public final class ClusterAlerts {
                     "On node " + id + ", " + have(underMinIsr, "partition")
                             + " too few in-sync replicas to accept writes.");
         }
-        reading.byLabel(BrokerMetrics.CERTIFICATE_EXPIRY).forEach((listener, seconds) -> {
-            Instant expiry = Instant.ofEpochSecond(seconds.longValue());
-            if (expiry.toEpochMilli() < reading.timeMs()) {
-                add(
-                        AlertKind.CERTIFICATE_EXPIRED,
-                        id,
-                        "The certificate of listener " + listener + " on node " + id + " expired at " + expiry
-                                + ", so new connections fail.");
-            } else if (expiry.minus(CERTIFICATE_WARNING).toEpochMilli() < reading.timeMs()) {
-                add(
-                        AlertKind.CERTIFICATE_EXPIRING,
-                        id,
-                        "The certificate of listener " + listener + " on node " + id + " expires at " + expiry + ".");
-            }
-        });
     }
 
     private static boolean reports(NodeStats.Reading reading, AlertKind kind) {

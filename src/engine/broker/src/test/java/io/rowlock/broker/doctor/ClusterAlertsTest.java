@@ -87,24 +87,6 @@ class ClusterAlertsTest {
         assertThat(alerts.list(false)).map(each -> each.message()).containsExactly(shown);
     }
 
-    @ParameterizedTest
-    @CsvSource({"99, critical certificate-expired", "101, warning certificate-expiring"})
-    void anExpiredCertificateIsCritical(long expirySeconds, String problem) {
-        ClusterAlerts alerts =
-                new ClusterAlerts(MetadataImage.EMPTY, topic -> true, topic -> true, (type, name) -> true);
-        NodeStatsResponse.StatsSample expiry = new NodeStatsResponse.StatsSample()
-                .setMetric(BrokerMetrics.CERTIFICATE_EXPIRY.name())
-                .setLabel("secure")
-                .setValue((double) expirySeconds);
-
-        alerts.addNode(
-                1, new NodeStats.Reading(100_000, List.of(expiry), List.of(), List.of(), List.of(), List.of(), ""));
-
-        assertThat(alerts.list(false))
-                .map(each -> each.severity() + " " + each.kind())
-                .containsExactly(problem);
-    }
-
     @Test
     void nodesMustHaveTheirOwnAddressesAndTheSameRetention() {
         List<NodeInfo> nodes = IntStream.rangeClosed(1, 3)

@@ -86,7 +86,7 @@ public enum AlertKind {
     DATABASE_LOGIN_FAILING(
             Severity.CRITICAL,
             "Correct the password or the role before the open connections end. See docs/deploy/postgresql.md."),
-    CERTIFICATE_EXPIRING(Severity.WARNING, "Renew it. See docs/security/secure-a-cluster.md#tls."),
+    CERTIFICATE_EXPIRING(Severity.WARNING, "Renew it. See docs/security/secure-a-cluster.md#renew-a-certificate."),
     CERTIFICATE_EXPIRED(Severity.CRITICAL, CERTIFICATE_EXPIRING.remedy),
     CONNECTION_LIMIT(
             Severity.CRITICAL,

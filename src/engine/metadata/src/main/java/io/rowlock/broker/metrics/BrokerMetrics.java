@@ -63,8 +63,14 @@ public final class BrokerMetrics {
             "result");
     public static final Metric CERTIFICATE_EXPIRY = Metric.gauge(
             "rowlock_certificate_expiry_timestamp_seconds",
-            "Unix time at which the first certificate in a TLS listener's chain expires, ignoring issuers that had expired when it was loaded",
+            "Unix time at which the first certificate expires that TLS depends on, for each listener and for HTTPS, OIDC, JWKS,"
+                    + " PostgreSQL, Outbox, Link and JVM",
             "listener_name");
+    public static final Metric EXPIRING_CERTIFICATE = Metric.gauge(
+            "rowlock_certificate_next_to_expire",
+            "Always 1. Names the certificate of rowlock_certificate_expiry_timestamp_seconds",
+            "listener_name",
+            "subject");
     public static final Metric REQUEST_MEMORY =
             Metric.gauge("rowlock_request_memory_bytes", "Memory used by client requests in flight");
     public static final Metric REQUEST_MEMORY_MAX = Metric.gauge(
@@ -303,6 +309,7 @@ public final class BrokerMetrics {
                 CONNECTIONS,
                 LOGINS,
                 CERTIFICATE_EXPIRY,
+                EXPIRING_CERTIFICATE,
                 REQUEST_MEMORY,
                 REQUEST_MEMORY_MAX,
                 DIRECT_MEMORY,
