@@ -2,6 +2,7 @@ package io.rowlock.node.health;
 
 import io.rowlock.broker.BrokerHealth;
 import io.rowlock.broker.cluster.store.LeaseRenewal;
+import io.rowlock.broker.gateway.BrokerGateway;
 import io.rowlock.node.boot.Engine;
 import io.rowlock.node.boot.NodeStatus;
 import io.rowlock.store.database.ConnectionProbe;
@@ -116,8 +117,7 @@ public class NodeHealth {
                     ? problem(BrokerHealth::isolation)
                     : "the other nodes have fenced this node; it registers again automatically";
             HealthCheckResponseBuilder response = describe("lease", problem).withData("lease", status.lease());
-            String lapse = status.lapse();
-            return (lapse == null ? response : response.withData("warning", lapse)).build();
+            return withWarning(response, status.lapse(), "The lease has expired");
         };
     }
 
@@ -125,10 +125,19 @@ public class NodeHealth {
     @Produces
     @Readiness
     HealthCheck databaseLogin(ConnectionProbe probe) {
-        return () -> {
-            HealthCheckResponseBuilder response = describe("database-login", null);
-            String rejection = probe.rejectedLogin();
-            return (rejection == null ? response : response.withData("warning", rejection)).build();
-        };
+        return () ->
+                withWarning(describe("database-login", null), probe.rejectedLogin(), "PostgreSQL rejects new logins");
+    }
+
+    /** Health checks need no login, and PostgreSQL's errors name its hosts, databases and users. A secured node reports only the summary. */
+    private HealthCheckResponse withWarning(
+            HealthCheckResponseBuilder response, @Nullable String warning, String summary) {
+        if (warning == null) {
+            return response.build();
+        }
+        BrokerGateway gateway = engine.gateway();
+        boolean isOpen = gateway != null && !gateway.isSecured();
+        return response.withData("warning", isOpen ? warning : summary + ". The node's log has the cause.")
+                .build();
     }
 }

@@ -52,20 +52,19 @@ public final class IsrReadiness {
             return "the metadata does not show this node's registration yet";
         }
         int behind = 0;
-        String first = "";
+        int leader = 0;
         for (TopicInfo topic : current.topics()) {
             for (PartitionInfo partition : topic.partitions()) {
                 if (isBehind(current, partition) && !offline.test(new PartitionId(topic.id(), partition.index()))) {
-                    first = behind == 0
-                            ? topic.name() + "-" + partition.index() + ", which node " + partition.leader() + " leads"
-                            : first;
+                    leader = behind == 0 ? partition.leader() : leader;
                     behind++;
                 }
             }
         }
         if (behind > 0) {
+            // Health checks need no login, so this names no topic.
             return (Demotion.isDemoted(current, nodeId) ? "the node is demoted, and has " : "")
-                    + "replicas that are not in sync yet: " + behind + ", such as " + first;
+                    + "replicas that are not in sync yet: " + behind + ", such as one that node " + leader + " leads";
         }
         readyEpoch = registration;
         return null;

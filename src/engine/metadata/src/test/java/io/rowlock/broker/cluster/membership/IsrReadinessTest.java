@@ -47,7 +47,9 @@ class IsrReadinessTest {
     @Test
     void staysReadyOnceItHasCaughtUp() {
         show(NodeState.ACTIVE, led(OTHER, OTHER));
-        assertThat(catchingUp.notReadyReason()).contains("orders-0, which node 2 leads");
+        assertThat(catchingUp.notReadyReason())
+                .endsWith("1, such as one that node 2 leads")
+                .doesNotContain("orders");
         show(NodeState.ACTIVE, led(OTHER, OTHER, SELF));
         assertThat(catchingUp.notReadyReason()).isNull();
         show(NodeState.ACTIVE, led(OTHER, OTHER));
@@ -61,7 +63,7 @@ class IsrReadinessTest {
         registration++;
         assertThat(catchingUp.notReadyReason()).contains("registration");
         show(NodeState.ACTIVE, led(OTHER, OTHER));
-        assertThat(catchingUp.notReadyReason()).contains("orders-0");
+        assertThat(catchingUp.notReadyReason()).contains("not in sync yet: 1");
     }
 
     @Test
@@ -77,7 +79,7 @@ class IsrReadinessTest {
     @Test
     void ignoresOfflineReplicas() {
         show(NodeState.ACTIVE, led(OTHER, OTHER));
-        assertThat(catchingUp.notReadyReason()).contains("orders-0");
+        assertThat(catchingUp.notReadyReason()).contains("not in sync yet: 1");
         offline.add(new PartitionId(TOPIC, 0));
         assertThat(catchingUp.notReadyReason()).isNull();
     }
