@@ -25,6 +25,7 @@ final class RegistryEndpoint {
 
     private static final int DEFAULT_KAFKA_PORT = 9092;
     private static final int DEFAULT_HTTP_PORT = 8080;
+    private static final int DEFAULT_HTTPS_PORT = 8443;
 
     private RegistryEndpoint() {}
 
@@ -38,8 +39,10 @@ final class RegistryEndpoint {
             return Connection.registryUrl(url);
         }
         BrokerAddress node = firstNode(connection);
-        boolean isLocal = node.host().matches("localhost|127\\.0\\.0\\.1|::1");
-        if (node.port() != DEFAULT_KAFKA_PORT || (isSecured(connection) && !isLocal)) {
+        if (defaultsToHttps(connection)) {
+            return "https://" + new BrokerAddress(node.host(), DEFAULT_HTTPS_PORT) + "/registry";
+        }
+        if (node.port() != DEFAULT_KAFKA_PORT || (isSecured(connection) && !isLocal(node.host()))) {
             throw CommandException.usage(
                     "The schema registry of " + node + " has no default address: pass"
                             + " --registry-url with the node's HTTP port, as in https://HOST:8443/registry or http://HOST:8080/registry.");
@@ -47,10 +50,36 @@ final class RegistryEndpoint {
         return "http://" + new BrokerAddress(node.host(), DEFAULT_HTTP_PORT) + "/registry";
     }
 
-    /** Whether the user has named the registry, or its default address would receive no login. */
+    /** Whether the user has named the registry, or its default address would receive no login in clear text. */
     static boolean isUsableByDefault(Connection connection) {
         return !configuredUrl(connection).isEmpty()
+                || defaultsToHttps(connection)
                 || (firstNode(connection).port() == DEFAULT_KAFKA_PORT && !isSecured(connection));
+    }
+
+    /** A node with a TLS listener serves HTTPS with the same certificate. */
+    private static boolean defaultsToHttps(Connection connection) {
+        BrokerAddress node = firstNode(connection);
+        return node.port() == DEFAULT_KAFKA_PORT
+                && !isLocal(node.host())
+                && protocol(connection.properties()).endsWith("SSL");
+    }
+
+    private static boolean isLocal(@Nullable String host) {
+        return host != null && host.matches("(?i)localhost|127(\\.\\d+){3}|::1|\\[::1]");
+    }
+
+    /** Returns the Authorization header for a URL. A login that Kafka's connections encrypt is not sent to another host in clear text. */
+    static @Nullable String authorization(Map<String, String> properties, String url) {
+        return withholdsLogin(properties, url) ? null : authorization(properties);
+    }
+
+    static boolean withholdsLogin(Map<String, String> properties, String url) {
+        return protocol(properties).equals("SASL_SSL")
+                && !properties.containsKey("bearer.auth.token")
+                && !properties.containsKey("basic.auth.user.info")
+                && !url.startsWith("https:")
+                && !isLocal(URI.create(url).getHost());
     }
 
     private static String configuredUrl(Connection connection) {

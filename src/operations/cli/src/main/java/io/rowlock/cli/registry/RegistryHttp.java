@@ -33,6 +33,7 @@ final class RegistryHttp {
     private final String trustOption;
     private final String url;
     private final @Nullable String authorization;
+    private final boolean withholdsLogin;
     private final @Nullable SSLSocketFactory tls;
     private final Duration timeout;
     private boolean hasResponded;
@@ -48,7 +49,8 @@ final class RegistryHttp {
         this.urlOption = urlOption;
         this.trustOption = trustOption;
         url = RegistryEndpoint.url(connection);
-        authorization = RegistryEndpoint.authorization(connection.properties());
+        authorization = RegistryEndpoint.authorization(connection.properties(), url);
+        withholdsLogin = RegistryEndpoint.withholdsLogin(connection.properties(), url);
         tls = url.startsWith("https:") ? RegistryEndpoint.tlsSockets(connection.properties()) : null;
         timeout = connection.timeout();
     }
@@ -94,6 +96,13 @@ final class RegistryHttp {
                 .send(method, body, RESPONSE_BYTES_MAX);
         int status = response.status();
         hasResponded = true;
+        if (withholdsLogin && status == HttpURLConnection.HTTP_UNAUTHORIZED) {
+            throw new CommandException(
+                    Reason.DENIED,
+                    "The schema registry at " + url + " needs a login, which plain HTTP would expose. Give " + urlOption
+                            + " an https URL. To send a login anyway, set basic.auth.user.info in the properties file.",
+                    null);
+        }
         Optional<Duration> retryAfter = response.retryAfter();
         pause = retryAfter.orElse(RETRY_PAUSE);
         try (JsonReader parser =

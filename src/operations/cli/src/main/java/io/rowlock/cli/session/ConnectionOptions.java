@@ -87,7 +87,8 @@ public final class ConnectionOptions {
             paramLabel = "URL",
             scope = ScopeType.INHERIT,
             order = 106,
-            description = "The schema registry. Default: ROWLOCK_CLI_REGISTRY_URL, or http://HOST:8080/registry.")
+            description = "The schema registry. Default: ROWLOCK_CLI_REGISTRY_URL, or http://HOST:8080/registry."
+                    + " With TLS to another host, https://HOST:8443/registry.")
     @Nullable
     String registryUrl;
 

@@ -23,6 +23,8 @@ class RegistryEndpointTest {
     @ParameterizedTest
     @CsvSource({
         "'a.example:9092,b.example:9092', PLAINTEXT, http://a.example:8080/registry",
+        "a.example:9092, SASL_SSL, https://a.example:8443/registry",
+        "localhost:9092, SASL_SSL, http://localhost:8080/registry",
         "[::1]:9092, SASL_PLAINTEXT, http://[::1]:8080/registry"
     })
     void theDefaultIsOnTheFirstBootstrapServer(String servers, String protocol, String url) {
@@ -30,7 +32,7 @@ class RegistryEndpointTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"localhost:9093, PLAINTEXT", "a.example:9092, SASL_PLAINTEXT", "a.example:9092, SSL"})
+    @CsvSource({"localhost:9093, PLAINTEXT", "a.example:9092, SASL_PLAINTEXT", "a.example:9093, SSL"})
     void hasNoDefaultThatCouldBeAnotherClusterOrExposeALogin(String servers, String protocol) {
         assertThatThrownBy(() -> url(servers, protocol)).hasMessageContaining("pass --registry-url");
     }
@@ -40,6 +42,7 @@ class RegistryEndpointTest {
         "localhost:9092, PLAINTEXT, '', true",
         "localhost:9093, PLAINTEXT, '', false",
         "localhost:9092, SASL_SSL, '', false",
+        "a.example:9092, SASL_SSL, '', true",
         "a.example:9093, SASL_SSL, https://a.example:8443/registry, true"
     })
     void aDefaultAddressReceivesALoginOnlyOnRequest(String servers, String protocol, String url, boolean isUsable) {
@@ -48,6 +51,26 @@ class RegistryEndpointTest {
 
         assertThat(RegistryEndpoint.isUsableByDefault(new Connection(properties, Duration.ofSeconds(1))))
                 .isEqualTo(isUsable);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "SASL_SSL, http://a.example:8080/registry, false",
+        "SASL_SSL, http://127.0.0.1.example/registry, false",
+        "SASL_SSL, https://a.example:8443/registry, true",
+        "SASL_SSL, http://[::1]:8080/registry, true",
+        "SASL_PLAINTEXT, http://a.example:8080/registry, true"
+    })
+    void aPasswordForTlsReachesAnotherHostInClearTextOnlyOnRequest(String protocol, String url, boolean isSent) {
+        Map<String, String> properties = new HashMap<>(Map.of(
+                Connection.PROTOCOL,
+                protocol,
+                Connection.JAAS_CONFIG,
+                "ScramLoginModule required username=\"a\" password=\"b\";"));
+
+        assertThat(RegistryEndpoint.authorization(properties, url)).isEqualTo(isSent ? basic("a:b") : null);
+        properties.put("basic.auth.user.info", "c:d");
+        assertThat(RegistryEndpoint.authorization(properties, url)).isEqualTo(basic("c:d"));
     }
 
     @Test
