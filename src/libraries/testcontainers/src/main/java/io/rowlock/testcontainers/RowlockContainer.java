@@ -62,6 +62,7 @@ public final class RowlockContainer extends GenericContainer<RowlockContainer> {
     public RowlockContainer(DockerImageName image) {
         super(image);
         withExposedPorts(EXTERNAL, HTTP);
+        addEnv("ROWLOCK_SECURITY_OPEN", "true");
         withCreateContainerCmdModifier(this::waitForPort);
         waitingFor(Wait.forHttp("/q/health/ready")
                 .forPort(HTTP)
@@ -110,7 +111,7 @@ public final class RowlockContainer extends GenericContainer<RowlockContainer> {
     }
 
     /**
-     * Encrypts both listeners.
+     * Encrypts both listeners. {@link #getHttpUrl()} remains plain HTTP.
      *
      * @param certificateChain PEM text. It must name {@link #getHost()}, and the network alias if containers connect
      * @param key PEM text, not encrypted
@@ -122,6 +123,8 @@ public final class RowlockContainer extends GenericContainer<RowlockContainer> {
         // Quarkus reads a number in a variable's name as a list index, so the key pair needs a word as its name.
         addEnv("QUARKUS_TLS_KAFKA_KEY_STORE_PEM_NODE_CERT", CERTIFICATE_FILE);
         addEnv("QUARKUS_TLS_KAFKA_KEY_STORE_PEM_NODE_KEY", KEY_FILE);
+        // Requests through the mapped port count as remote, and the node would require HTTPS of them.
+        addEnv("ROWLOCK_HTTP_TLS_PROXY", "true");
         return secureListeners("TLS_CONFIGURATION_NAME", "kafka");
     }
 

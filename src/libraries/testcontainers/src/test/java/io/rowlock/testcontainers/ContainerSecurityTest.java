@@ -13,6 +13,7 @@ class ContainerSecurityTest {
     @Test
     void anAdministratorAndAKeySecureBothListeners() {
         assertThat(container.getSecurityProtocol()).isEqualTo("PLAINTEXT");
+        assertThat(container.getEnvMap()).containsEntry("ROWLOCK_SECURITY_OPEN", "true");
         assertThat(container.withTls("chain", "key").getSecurityProtocol()).isEqualTo("SSL");
         assertThat(container.withAdministrator("admin", "secret").getEnvMap())
                 .containsEntry("ROWLOCK_SECURITY_ADMIN_USERNAME", "admin")
@@ -21,6 +22,7 @@ class ContainerSecurityTest {
                 .containsEntry("ROWLOCK_LISTENERS_EXTERNAL_PROTOCOL", "SASL_SSL")
                 .containsEntry("ROWLOCK_LISTENERS_EXTERNAL_SASL_MECHANISMS", "PLAIN,SCRAM-SHA-256,SCRAM-SHA-512")
                 .containsEntry("ROWLOCK_LISTENERS_EXTERNAL_TLS_CONFIGURATION_NAME", "kafka")
+                .containsEntry("ROWLOCK_HTTP_TLS_PROXY", "true")
                 .containsKeys("QUARKUS_TLS_KAFKA_KEY_STORE_PEM_NODE_CERT", "QUARKUS_TLS_KAFKA_KEY_STORE_PEM_NODE_KEY");
     }
 

@@ -9,6 +9,7 @@ import io.agroal.api.AgroalDataSource;
 import io.quarkus.agroal.DataSource;
 import io.rowlock.broker.BrokerHealth;
 import io.rowlock.broker.RunningBroker;
+import io.rowlock.broker.alert.AlertKind;
 import io.rowlock.broker.assembly.BrokerConfig;
 import io.rowlock.broker.assembly.BrokerPorts;
 import io.rowlock.broker.assembly.BrokerStores;
@@ -29,6 +30,7 @@ import io.rowlock.node.backup.NodeSections;
 import io.rowlock.node.bucket.BucketSettings;
 import io.rowlock.node.bucket.ObjectStores;
 import io.rowlock.node.config.NodeSettings;
+import io.rowlock.node.config.SecurityRisks;
 import io.rowlock.node.link.SchemaCopier;
 import io.rowlock.node.link.SecuredSourceNetworks;
 import io.rowlock.node.registry.NodeRegistry;
@@ -121,6 +123,8 @@ public class BrokerEngine implements Engine {
                 .ifPresent(started::trace);
         watchCertificates(context, links, started);
         started.stats().alsoReport(probe::report);
+        List<String> risks = SecurityRisks.of(settings);
+        started.stats().alsoReport(alerts -> risks.forEach(risk -> alerts.report(AlertKind.RISKY_SETTING, "", risk)));
         outboxSources = settings.outboxSources();
         broker = started;
     }

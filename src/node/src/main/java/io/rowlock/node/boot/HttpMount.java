@@ -8,6 +8,7 @@ import io.rowlock.http.HttpRoutes;
 import io.rowlock.http.OidcProvider;
 import io.rowlock.node.config.NodeSettings;
 import io.rowlock.node.oidc.QuarkusOidcProvider;
+import io.rowlock.node.prometheus.UnnamedMetrics;
 import io.vertx.core.Vertx;
 import io.vertx.ext.web.Router;
 import jakarta.annotation.Priority;
@@ -30,13 +31,14 @@ class HttpMount {
             Vertx vertx,
             @Any Instance<HttpFeature> features,
             Engine engine,
+            UnnamedMetrics unnamedMetrics,
             Instance<HttpAuthenticator> authenticator) {
         NodeSettings settings = Rowlock.settings();
         if (settings != null) {
             OidcProvider oidc =
                     settings.oidc() == null ? null : new QuarkusOidcProvider(settings.oidc(), authenticator.get());
-            HttpRoutes all =
-                    new HttpRoutes(vertx, settings.http(), features.stream().toList(), oidc, engine::gateway);
+            HttpRoutes all = new HttpRoutes(
+                    vertx, settings.http(), features.stream().toList(), oidc, unnamedMetrics, engine::gateway);
             router.route()
                     .order(RouteConstants.ROUTE_ORDER_UPLOAD_LIMIT - 1)
                     .handler(all)

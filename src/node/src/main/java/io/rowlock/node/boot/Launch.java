@@ -39,6 +39,8 @@ record Launch(
         DnsCache.shorten();
         NodeConfigReader.Result config = NodeConfigReader.read(argumentNames);
         NodeSettings settings = config.settings();
+        settings.checkLogins();
+        settings.httpServer().forQuarkus().forEach(System::setProperty);
         LogEnvironment environment = new LogEnvironment(
                 new PermissionRepairingDisk(new RealDisk(), settings.dataDir()),
                 clock,

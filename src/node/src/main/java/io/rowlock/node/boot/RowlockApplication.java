@@ -34,7 +34,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
-import org.eclipse.microprofile.config.ConfigProvider;
 import org.flywaydb.core.Flyway;
 
 /** Runs the startup steps that need Quarkus, then waits for shutdown. */
@@ -203,23 +202,24 @@ public class RowlockApplication implements QuarkusApplication {
                             + ", data directory "
                             + launch.directory().directory().root()
                             + (launch.settings().http().enabled() ? ", console on " + consoleAddress() : "")
-                            + ", health and metrics on " + httpAddress(httpHost())
+                            + ", health and metrics on " + httpAddress(httpHost(), false)
                             + ", cluster " + membership.registered().clusterId()
                             + ", ready after " + (clock.wallMillis() - launch.begunAtMillis()) + " ms)");
         }
 
         /** A browser cannot open the address that stands for all addresses. */
         private String consoleAddress() {
-            return httpAddress(httpHost().matches("0\\.0\\.0\\.0|\\[?::]?") ? "localhost" : httpHost()) + "/";
+            String host = httpHost().matches("0\\.0\\.0\\.0|::") ? "localhost" : httpHost();
+            return httpAddress(host, launch.settings().http().transport().needsTls()) + "/";
         }
 
         private String httpHost() {
-            return ConfigProvider.getConfig().getValue("quarkus.http.host", String.class);
+            return launch.settings().httpServer().host();
         }
 
-        private String httpAddress(String host) {
-            String authority = host.contains(":") && !host.startsWith("[") ? "[" + host + "]" : host;
-            return http.getPort() > 0
+        private String httpAddress(String host, boolean needsTls) {
+            String authority = host.contains(":") ? "[" + host + "]" : host;
+            return http.getPort() > 0 && !needsTls
                     ? "http://" + authority + ":" + http.getPort()
                     : "https://" + authority + ":" + http.getSecurePort();
         }

@@ -40,7 +40,7 @@ final class StartupErrors {
                 return new StartupException(
                         ExitCode.ADDRESS,
                         "Rowlock cannot serve HTTP on " + taken.getHost() + ":" + taken.getPort()
-                                + ": stop what listens there, or set another quarkus.http.port (or quarkus.http.host).");
+                                + ": stop what listens there, or set another quarkus.http.port (for HTTPS, quarkus.http.ssl-port) or quarkus.http.host.");
             }
             root = cause;
         }

@@ -1,6 +1,7 @@
 package io.rowlock.node.config;
 
 import io.rowlock.http.HttpSettings;
+import io.rowlock.http.HttpTransport;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -14,8 +15,12 @@ final class HttpSettingsParser {
     private HttpSettingsParser() {}
 
     /** @throws io.rowlock.ports.settings.InvalidConfigException for the first value that is wrong */
-    static HttpSettings parse(Config config, List<ListenerSettings> listeners) {
+    static HttpSettings parse(Config config, List<ListenerSettings> listeners, HttpServerSettings server) {
         int bodySize = NodeKeys.HTTP_MAX_BODY_SIZE.read(config).intValue();
+        boolean proxied = NodeKeys.HTTP_TLS_PROXY.read(config);
+        boolean clientsUseTls = listeners.stream()
+                .anyMatch(listener ->
+                        !listener.isForPeers() && listener.protocol().usesTls());
         return new HttpSettings(
                 NodeKeys.HTTP_ENABLED.read(config),
                 NodeKeys.HTTP_ALLOW_REMOTE.read(config),
@@ -26,7 +31,8 @@ final class HttpSettingsParser {
                 bodySize,
                 NodeKeys.HTTP_MAX_REQUESTS.read(config),
                 NodeKeys.HTTP_SESSION_LIFETIME.read(config),
-                NodeKeys.HTTP_METRICS_LOGIN.read(config));
+                NodeKeys.HTTP_METRICS_LOGIN.find(config).orElse(null),
+                new HttpTransport(clientsUseTls && !proxied, server.httpsPort(), !Hosts.isWildcard(server.host())));
     }
 
     private static Set<String> allowedHosts(String value) {

@@ -42,6 +42,12 @@ public record ListenerSettings(
         return protocol().usesSasl() || (tls != null && tls.clientAuth() != ClientAuth.NONE);
     }
 
+    /** Whether clients on other machines can connect without a login. */
+    public boolean isOpen() {
+        boolean needsLogin = protocol().usesSasl() || (tls != null && tls.clientAuth() == ClientAuth.REQUIRE);
+        return !isForPeers() && !needsLogin && !Hosts.isLoopback(host);
+    }
+
     public boolean isForPeers() {
         return name.equals(PEER);
     }

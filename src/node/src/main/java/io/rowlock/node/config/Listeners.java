@@ -29,21 +29,7 @@ final class Listeners {
             ListenerSettings one = listeners.get(i);
             listeners.subList(i + 1, listeners.size()).forEach(other -> checkPair(one, other));
         }
-        checkHttp(config, listeners);
         return listeners;
-    }
-
-    /** Checks Quarkus' HTTP address, which must not take a listener's port. Port 0 or -1 selects a free port. */
-    private static void checkHttp(Config config, List<ListenerSettings> listeners) {
-        String host = host(config, NodeKeys.HTTP_HOST);
-        int port = NodeKeys.HTTP_PORT.read(config);
-        for (ListenerSettings listener : listeners) {
-            if (listener.port() == port && Hosts.overlap(listener.host(), host)) {
-                throw new InvalidConfigException(NodeKeys.HTTP_PORT.name() + " and "
-                        + NodeKeys.LISTENER_PORT.of(listener.name()).name() + " are both " + port
-                        + ": write different ports.");
-            }
-        }
     }
 
     private static void checkPair(ListenerSettings one, ListenerSettings other) {

@@ -115,6 +115,11 @@ public final class NodeKeys {
             ListenerProtocols::parseMechanisms,
             "The mechanisms of a SASL listener, separated by commas: SCRAM-SHA-256, SCRAM-SHA-512, PLAIN and OAUTHBEARER."
                     + " The default is the first three.");
+    static final NodeKey<Boolean> SECURITY_OPEN = new NodeKey<>(
+            "rowlock.security.open",
+            "false",
+            FLAG,
+            "Whether a client listener beyond loopback may admit clients without a login. If false, such a listener stops the start.");
     static final NodeKey<String> ADMIN_USERNAME = new NodeKey<>(
             "rowlock.security.admin.username",
             "",
@@ -303,9 +308,16 @@ public final class NodeKeys {
             "The limit of concurrent HTTP requests, including open streams. Each 256K of a body counts as one more request.");
     static final NodeKey<Boolean> HTTP_METRICS_LOGIN = new NodeKey<>(
             HttpSettings.METRICS_LOGIN,
+            "",
+            FLAG,
+            "Whether /q/metrics needs the login of a user who may describe the cluster. If unset, a secured cluster requires it only"
+                    + " for the names of topics, groups and users. false reveals them to every client.");
+    static final NodeKey<Boolean> HTTP_TLS_PROXY = new NodeKey<>(
+            HttpSettings.TLS_PROXY,
             "false",
             FLAG,
-            "Whether /q/metrics needs the login of a user who may describe the cluster. Metrics reveal the names of topics and groups.");
+            "Whether a proxy terminates TLS in front of the HTTP port. A node with a TLS listener then accepts logins over plain"
+                    + " HTTP from other hosts.");
     static final NodeKey<Duration> HTTP_SESSION_LIFETIME = new NodeKey<>(
             HttpSettings.SESSION_LIFETIME,
             "8h",
@@ -345,10 +357,19 @@ public final class NodeKeys {
     static final NodeKey<Integer> HTTP_PORT = new NodeKey<>(
             "quarkus.http.port",
             "8080",
-            (key, value) -> value.equals("-1") ? 0 : wholeNumber(0, 65_535).parse(key, value),
+            NodeKeys::httpPort,
             "The HTTP port for health checks, metrics, the console, the HTTP API and the schema registry.");
-    static final NodeKey<String> HTTP_HOST =
-            new NodeKey<>("quarkus.http.host", "0.0.0.0", TEXT, "The address that the HTTP server binds.");
+    static final NodeKey<Integer> HTTPS_PORT = new NodeKey<>(
+            "quarkus.http.ssl-port",
+            "",
+            NodeKeys::httpPort,
+            "The HTTPS port. The default is 8443. With a listener's certificate it moves with quarkus.http.port, 363 above it.");
+    static final NodeKey<String> HTTP_HOST = new NodeKey<>(
+            "quarkus.http.host",
+            "",
+            TEXT,
+            "The address that HTTP and HTTPS bind. The default is the widest address of a client listener, or 0.0.0.0 with"
+                    + " rowlock.http.allow-remote.");
 
     /** All settings, in the order of the documentation. */
     public static final List<NodeKey<?>> ALL = List.of(
@@ -364,6 +385,7 @@ public final class NodeKeys {
             CLIENT_AUTH,
             TLS_ENGINE,
             SASL_MECHANISMS,
+            SECURITY_OPEN,
             ADMIN_USERNAME,
             ADMIN_PASSWORD,
             SOURCE_URL,
@@ -404,6 +426,7 @@ public final class NodeKeys {
             HTTP_MAX_BODY_SIZE,
             HTTP_MAX_REQUESTS,
             HTTP_METRICS_LOGIN,
+            HTTP_TLS_PROXY,
             HTTP_SESSION_LIFETIME,
             OIDC_ISSUER,
             OIDC_CLIENT_ID,
@@ -414,9 +437,15 @@ public final class NodeKeys {
             OIDC_SCOPES,
             OIDC_TLS,
             HTTP_PORT,
+            HTTPS_PORT,
             HTTP_HOST);
 
     private NodeKeys() {}
+
+    /** 0 or -1 selects a free port. */
+    private static int httpPort(String key, String value) {
+        return value.equals("-1") ? 0 : wholeNumber(0, 65_535).parse(key, value);
+    }
 
     private static NodeKey<PasswordFile> passwordFile(String name) {
         return new NodeKey<>(

@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param nodeId 0 or more
  * @param dataDir as written, relative to the working directory
  * @param listeners in order of their names
+ * @param open whether listeners beyond loopback may admit clients without a login
  * @param leaseTtl 2 seconds to 5 minutes
  * @param stuckAfter how long a critical thread may hang, 1 second to 1 hour
  * @param openFiles how many files of segments may be open at once, 16 or more
@@ -48,6 +49,7 @@ public record NodeSettings(
         Path dataDir,
         @Nullable String rack,
         List<ListenerSettings> listeners,
+        boolean open,
         Duration leaseTtl,
         FailoverMode databaseFailover,
         FeatureUpgrade featureUpgrade,
@@ -63,6 +65,7 @@ public record NodeSettings(
         List<SourceSettings> outboxSources,
         LinkKeys linkKeys,
         HttpSettings http,
+        HttpServerSettings httpServer,
         @Nullable OidcSettings oidc,
         List<PemKeyStore> pemKeyStores,
         @Nullable String databaseUrl,
@@ -90,6 +93,26 @@ public record NodeSettings(
     }
 
     /**
+     * Only a node's start checks this, because commands read the same settings and open no port.
+     *
+     * @throws InvalidConfigException if other machines can connect without a login, and the operator has not chosen that
+     */
+    public void checkLogins() {
+        for (ListenerSettings listener : listeners(false)) {
+            if (!open && listener.isOpen()) {
+                String prefix = NodeKeys.LISTENERS + listener.name();
+                throw new InvalidConfigException("Listener " + listener.name() + " would admit everyone who can reach "
+                        + listener.host() + ":" + listener.port() + " without a login. To require a login, set "
+                        + prefix + ".protocol=SASL_SSL"
+                        + (listener.tls() == null ? "" : " or " + prefix + ".client-auth=required")
+                        + " (see docs/security/secure-a-cluster.md). To serve only this machine, set " + prefix
+                        + ".host=127.0.0.1. To admit everyone, set " + NodeKeys.SECURITY_OPEN.name()
+                        + "=true, or the variable ROWLOCK_SECURITY_OPEN=true.");
+            }
+        }
+    }
+
+    /**
      * @param diskBytes the size of the data directory's file system; 0 if it reports none
      * @throws InvalidConfigException if the disk reserve leaves no room for any record
      */
@@ -109,6 +132,7 @@ public record NodeSettings(
     public static NodeSettings read(Config config, Function<String, Path> dataDirectory, Consumer<String> warnings) {
         NodeKeys.rejectEmptyValues(config);
         List<ListenerSettings> listeners = Listeners.read(config);
+        HttpServerSettings httpServer = HttpServerSettings.read(config, listeners);
         Optional<String> url = NodeKeys.DATABASE_URL.text(config).filter(text -> !text.isBlank());
         InitialUser administrator = Administrator.read(config);
         Path dataDir = dataDirectory.apply(NodeKeys.DATA_DIR.read(config));
@@ -120,6 +144,7 @@ public record NodeSettings(
                 dataDir,
                 NodeKeys.RACK.find(config).filter(rack -> !rack.isEmpty()).orElse(null),
                 listeners,
+                NodeKeys.SECURITY_OPEN.read(config),
                 NodeKeys.LEASE_TTL.read(config),
                 NodeKeys.DATABASE_FAILOVER.read(config),
                 NodeKeys.FEATURE_UPGRADE.read(config),
@@ -136,7 +161,8 @@ public record NodeSettings(
                 new LinkKeys(
                         NodeKeys.LINK_KEY.find(config).orElse(null),
                         NodeKeys.LINK_PREVIOUS_KEY.find(config).orElse(null)),
-                HttpSettingsParser.parse(config, listeners),
+                HttpSettingsParser.parse(config, listeners, httpServer),
+                httpServer,
                 OidcValues.read(config, warnings),
                 PemKeyStore.readAll(config),
                 databaseUrl,

@@ -52,6 +52,7 @@ public class NodeCollector extends Collector {
     @Override
     public List<MetricFamilySamples> collect() {
         Scrape scrape = new Scrape();
+        scrape.value(NodeMetrics.NAMES_HIDDEN, 0);
         metadata.read(scrape);
         groups.read(scrape);
         if (status.notServingReason() == null) {

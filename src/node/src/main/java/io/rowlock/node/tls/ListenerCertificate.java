@@ -61,6 +61,10 @@ final class ListenerCertificate {
                 () -> loaded.server(), settings.clientAuth(), files.config().handshakeTimeout());
     }
 
+    TlsMaterial material() {
+        return loaded.material();
+    }
+
     ClientTls client() {
         String algorithm = files.config().hostnameVerificationAlgorithm().orElse("HTTPS");
         return new ClientTls(() -> loaded.client(), !algorithm.equalsIgnoreCase("NONE"));

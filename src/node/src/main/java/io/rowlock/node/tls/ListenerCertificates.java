@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
+import javax.net.ssl.X509KeyManager;
 
 /** Holds the certificates of the node's listeners, and polls their files for renewals. Thread-safe. */
 @Singleton
@@ -74,6 +75,14 @@ public class ListenerCertificates {
     private boolean poll() {
         byListener.values().forEach(ListenerCertificate::renew);
         return true;
+    }
+
+    /** Returns the listener's key for another server. It is available after {@link #start}, and follows each renewal. */
+    public X509KeyManager serverKey(String listener) {
+        return new RenewedServerKey(() -> {
+            ListenerCertificate certificate = byListener.get(listener);
+            return certificate == null ? null : certificate.material();
+        });
     }
 
     public void stop() {

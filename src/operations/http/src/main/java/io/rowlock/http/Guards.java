@@ -51,8 +51,9 @@ final class Guards {
     /** Checks the sender, before the body is read. */
     void admit(RoutingContext context, HttpFeature feature) {
         context.request().pause();
-        BrokerGateway node = gateway();
         RequestSource source = RequestSource.of(context.request());
+        forbid(sources.checkEncryption(source));
+        BrokerGateway node = gateway();
         forbid(sources.checkOrigin(source));
         if (feature.isPublic()) {
             forbid(node.isSecured() ? null : sources.checkAnonymous(source));
@@ -84,7 +85,7 @@ final class Guards {
         }
     }
 
-    private static void forbid(@Nullable String reason) {
+    static void forbid(@Nullable String reason) {
         if (reason != null) {
             throw new HttpProblem(403, reason);
         }

@@ -18,18 +18,22 @@ public final class HttpRoutes implements Handler<RoutingContext> {
 
     private static final String QUARKUS_PATH = "/q";
     private static final String HEALTH_PATH = "/q/health";
+    private static final String METRICS_PATH = "/q/metrics";
     private static final String CONTENT_SECURITY_POLICY = "default-src 'self'; img-src 'self' data:; object-src 'none';"
             + " base-uri 'none'; form-action 'self'; frame-ancestors 'none'";
 
     private final Vertx vertx;
     private final HttpSettings settings;
     private final Guards guards;
+    private final SourcePolicy sources;
+    private final Handler<RoutingContext> unnamedMetrics;
     private final ErrorResponses errors = new ErrorResponses();
     private final List<HttpFeature> longestPathFirst;
     private final Map<String, MountedFeature> mounted = new ConcurrentHashMap<>();
 
     /**
      * @param oidc null unless users can log in at a provider
+     * @param unnamedMetrics responds with metrics that name no topic, group or user
      * @param gateway supplies null until the node serves
      */
     public HttpRoutes(
@@ -37,10 +41,13 @@ public final class HttpRoutes implements Handler<RoutingContext> {
             HttpSettings settings,
             List<HttpFeature> features,
             @Nullable OidcProvider oidc,
+            Handler<RoutingContext> unnamedMetrics,
             Supplier<@Nullable BrokerGateway> gateway) {
         this.vertx = vertx;
         this.settings = settings;
         this.guards = new Guards(settings, gateway);
+        this.sources = new SourcePolicy(settings);
+        this.unnamedMetrics = unnamedMetrics;
         List<HttpFeature> all = new ArrayList<>(features);
         all.add(new SessionFeature(guards.logins(), guards::gateway, settings.sessionLifetime(), oidc));
         if (oidc != null) {
@@ -69,22 +76,45 @@ public final class HttpRoutes implements Handler<RoutingContext> {
                     "This node serves only health checks and metrics, because " + HttpSettings.ENABLED + " is false.";
             reject(context, new HttpProblem(404, detail));
         } else if (feature == null) {
-            reject(context, new HttpProblem(404, "There is no resource at " + path + "."));
-        } else {
+            reject(context, notFound(path));
+        } else if (!(path.equals("/") && redirectsToHttps(context))) {
             addHeaders(context);
             mounted.computeIfAbsent(feature.path(), any -> new MountedFeature(vertx, feature, guards, errors, settings))
                     .handle(context.request());
         }
     }
 
+    /** Sends a browser to the console over HTTPS, before its user types a password. The guards reject all other plain requests. */
+    private boolean redirectsToHttps(RoutingContext context) {
+        RequestSource source = RequestSource.of(context.request());
+        String url = sources.checkEncryption(source) == null ? null : sources.httpsUrl(source);
+        if (url != null) {
+            addHeaders(context);
+            context.redirect(url);
+        }
+        return url != null;
+    }
+
+    private static HttpProblem notFound(String path) {
+        return new HttpProblem(404, "There is no resource at " + path + ".");
+    }
+
     private void passToQuarkus(RoutingContext context, String path) {
-        if (!settings.metricsLogin() || isBelow(path, HEALTH_PATH)) {
+        if (isBelow(path, HEALTH_PATH)) {
             context.next();
             return;
         }
-        new MetricsLogin(guards)
+        new MetricsLogin(guards, sources, settings.metricsLogin())
                 .admit(context)
-                .onSuccess(admitted -> context.next())
+                .onSuccess(withNames -> {
+                    if (withNames) {
+                        context.next();
+                    } else if (isBelow(path, METRICS_PATH)) {
+                        unnamedMetrics.handle(context);
+                    } else {
+                        reject(context, notFound(path));
+                    }
+                })
                 .onFailure(failure -> {
                     if (failure instanceof HttpProblem problem) {
                         reject(context, problem);

@@ -2,6 +2,7 @@ package io.rowlock.http;
 
 import java.time.Duration;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The validated settings of all HTTP routes except the health checks.
@@ -10,7 +11,7 @@ import java.util.Set;
  * @param allowedHosts host names in lower case, or {@link #ANY_HOST}
  * @param advertisedHosts those of the node's listeners, in lower case
  * @param maxRequests the limit of concurrent requests
- * @param metricsLogin whether the metrics need a login
+ * @param metricsLogin whether the metrics need a login; null if only the names in them do
  */
 public record HttpSettings(
         boolean enabled,
@@ -20,7 +21,8 @@ public record HttpSettings(
         int maxBodyBytes,
         int maxRequests,
         Duration sessionLifetime,
-        boolean metricsLogin) {
+        @Nullable Boolean metricsLogin,
+        HttpTransport transport) {
 
     public static final String ENABLED = "rowlock.http.enabled";
     public static final String ALLOW_REMOTE = "rowlock.http.allow-remote";
@@ -29,5 +31,6 @@ public record HttpSettings(
     public static final String MAX_REQUESTS = "rowlock.http.max-requests";
     public static final String SESSION_LIFETIME = "rowlock.http.session-lifetime";
     public static final String METRICS_LOGIN = "rowlock.http.metrics-login";
+    public static final String TLS_PROXY = "rowlock.http.tls-proxy";
     public static final String ANY_HOST = "*";
 }

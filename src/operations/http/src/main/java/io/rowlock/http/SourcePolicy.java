@@ -3,6 +3,7 @@ package io.rowlock.http;
 import io.netty.util.NetUtil;
 import java.net.InetSocketAddress;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -31,8 +32,8 @@ record SourcePolicy(HttpSettings settings) {
     /** The conditions for a request without a login. */
     @Nullable
     String checkAnonymous(RequestSource source) {
-        if (!settings.allowRemote() && !source.isLocal()) {
-            return "Without a login, this node serves only clients on its loopback interface, and the request came "
+        if (!settings.allowRemote() && !isLocal(source)) {
+            return "Without a login, this node serves only clients on its own machine, and the request came "
                     + describe(source) + ". Secure the cluster, or set " + HttpSettings.ALLOW_REMOTE
                     + "=true to give full access to every client that can reach this port.";
         }
@@ -42,6 +43,37 @@ record SourcePolicy(HttpSettings settings) {
                     + HttpSettings.ALLOWED_HOSTS + ", or use localhost or an IP address.";
         }
         return null;
+    }
+
+    /** The condition for a login, a record or a name: others on the network must not be able to read it. */
+    @Nullable
+    String checkEncryption(RequestSource source) {
+        if (!settings.transport().needsTls() || source.encrypted() || isLocal(source)) {
+            return null;
+        }
+        return "This node's clients use TLS, so it accepts no login and serves no data over plain HTTP, and the request came "
+                + describe(source) + ". Use " + Objects.requireNonNullElse(httpsUrl(source), "HTTPS")
+                + ". If a proxy terminates TLS in front of this node, set " + HttpSettings.TLS_PROXY + "=true.";
+    }
+
+    /** The console's address over HTTPS, or null if it is unknown. */
+    @Nullable
+    String httpsUrl(RequestSource source) {
+        String host = source.host();
+        int port = settings.transport().httpsPort();
+        return host == null || port == 0 || source.forwarded() ? null : "https://" + name(host) + ":" + port + "/";
+    }
+
+    /**
+     * A proxy on this machine serves clients from elsewhere, so its requests are not local. A server that binds one address has no
+     * loopback port, and the clients on its machine come from that address.
+     */
+    private boolean isLocal(RequestSource source) {
+        InetSocketAddress client = source.client();
+        return client != null
+                && !source.forwarded()
+                && (client.getAddress().isLoopbackAddress()
+                        || (source.ownAddress() && settings.transport().bindsOneAddress()));
     }
 
     private static String describe(RequestSource source) {

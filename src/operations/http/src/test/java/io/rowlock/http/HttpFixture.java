@@ -42,9 +42,12 @@ public final class HttpFixture implements AutoCloseable {
 
     public static final String ADMIN_PASSWORD = "admin-secret";
 
+    /** That of a node without TLS. */
+    public static final HttpTransport PLAIN = new HttpTransport(false, 8443, true);
+
     /** The defaults of a node. */
     public static final HttpSettings DEFAULTS =
-            new HttpSettings(true, false, Set.of(), Set.of(), 4 << 20, 256, Duration.ofHours(8), false);
+            new HttpSettings(true, false, Set.of(), Set.of(), 4 << 20, 256, Duration.ofHours(8), null, PLAIN);
 
     private final Vertx vertx = Vertx.vertx();
     private final HttpClient client =
@@ -101,7 +104,8 @@ public final class HttpFixture implements AutoCloseable {
     }
 
     public Server serve(Supplier<@Nullable BrokerGateway> gateway, HttpSettings settings, HttpFeature... features) {
-        return serve(new HttpRoutes(vertx, settings, List.of(features), null, gateway));
+        return serve(
+                new HttpRoutes(vertx, settings, List.of(features), null, context -> context.end("unnamed"), gateway));
     }
 
     Server serve(HttpRoutes routes) {

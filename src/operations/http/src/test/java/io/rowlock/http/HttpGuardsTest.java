@@ -60,7 +60,15 @@ class HttpGuardsTest {
         return fixture.serve(
                 () -> fixture.gateway(1),
                 new HttpSettings(
-                        enabled, false, Set.of(), Set.of(), BODY_LIMIT, maxRequests, DEFAULTS.sessionLifetime(), false),
+                        enabled,
+                        false,
+                        Set.of(),
+                        Set.of(),
+                        BODY_LIMIT,
+                        maxRequests,
+                        DEFAULTS.sessionLifetime(),
+                        null,
+                        HttpFixture.PLAIN),
                 features);
     }
 

@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -100,20 +101,85 @@ class HttpLoginTest {
 
     @Test
     void metricsCanRequireAUserWhoMayDescribeTheCluster() {
-        HttpSettings settings = new HttpSettings(false, false, Set.of(), Set.of(), 1024, 1, Duration.ofHours(1), true);
+        HttpSettings settings = new HttpSettings(
+                false, false, Set.of(), Set.of(), 1024, 1, Duration.ofHours(1), true, HttpFixture.PLAIN);
         Server guarded = fixture.serve(() -> fixture.gateway(1), settings);
         fixture.cluster().setPassword("prometheus", PASSWORD);
         fixture.cluster().allow("prometheus", AclOperation.DESCRIBE, ResourceType.CLUSTER, ResourceType.CLUSTER_NAME);
         Function<String, HttpResponse<String>> scrape = user ->
                 guarded.send(guarded.request("/q/metrics").header("Authorization", HttpFixture.basic(user, PASSWORD)));
 
-        assertThat(server.send(server.request("/q/metrics")).body()).isEqualTo("metrics");
         assertThat(guarded.send(guarded.request("/q/health")).body()).isEqualTo("UP");
         for (String path : List.of("/q/metrics", "/q//metrics/", "/q/%6detrics", "/q/health/../metrics")) {
             assertProblem(guarded.send(guarded.request(path)), 401, "Log in");
         }
         assertProblem(scrape.apply("ada"), 403, "Describe permission on the cluster");
         assertThat(scrape.apply("prometheus").body()).isEqualTo("metrics");
+    }
+
+    private static HttpSettings settings(@Nullable Boolean metricsLogin, boolean needsTls) {
+        return new HttpSettings(
+                true,
+                false,
+                Set.of(),
+                Set.of(),
+                1024,
+                8,
+                Duration.ofHours(1),
+                metricsLogin,
+                new HttpTransport(needsTls, 8443, true));
+    }
+
+    @Test
+    void metricsHaveNamesOnlyWithALoginOrByChoice() {
+        Function<String, HttpRequest.Builder> as =
+                login -> server.request("/q/metrics").header("Authorization", login);
+        Server revealing = fixture.serve(() -> fixture.gateway(1), settings(false, true));
+        Server starting = fixture.serve(() -> null, HttpFixture.DEFAULTS);
+
+        for (String path : List.of("/q/metrics", "/q//metrics/", "/q/%6detrics", "/q/health/../metrics")) {
+            assertThat(server.send(server.request(path)).body()).isEqualTo("unnamed");
+        }
+        assertThat(starting.send(starting.request("/q/metrics")).body()).isEqualTo("unnamed");
+        assertThat(server.send(as.apply(basic(HttpFixture.ADMIN, HttpFixture.ADMIN_PASSWORD)))
+                        .body())
+                .isEqualTo("metrics");
+        assertProblem(server.send(as.apply(basic("ada", PASSWORD))), 403, "Describe permission on the cluster");
+        assertProblem(server.send(as.apply("Basic")), 401, "Authorization header");
+        assertThat(revealing
+                        .send(revealing.request("/q/metrics").header("Via", "proxy"))
+                        .body())
+                .isEqualTo("metrics");
+    }
+
+    @Test
+    void withTlsPlainHttpFromElsewhereAcceptsNoLoginAndAsksForNone() {
+        Server plain = fixture.serve(
+                () -> fixture.gateway(1),
+                settings(null, true),
+                new EchoFeature("/api/v1", false),
+                new EchoFeature("/", true));
+        Function<String, HttpRequest.Builder> remote =
+                path -> plain.request(path).header("X-Forwarded-Proto", "https");
+        String admin = basic(HttpFixture.ADMIN, HttpFixture.ADMIN_PASSWORD);
+        String cookie = cookieOf(HttpFixture.ADMIN, HttpFixture.ADMIN_PASSWORD);
+
+        for (HttpRequest.Builder request : List.of(
+                remote.apply("/"),
+                remote.apply("/api/v1/user"),
+                remote.apply("/api/v1/user").header("Authorization", admin),
+                remote.apply("/api/v1/user").header("Cookie", cookie),
+                remote.apply("/q/metrics").header("Authorization", admin),
+                remote.apply(SESSION).POST(ofString("{\"username\":\"ada\",\"password\":\"" + PASSWORD + "\"}")))) {
+            HttpResponse<String> response = plain.send(request);
+            assertProblem(response, 403, "rowlock.http.tls-proxy=true");
+            assertThat(response.headers().map()).doesNotContainKeys("WWW-Authenticate", "Set-Cookie");
+        }
+        assertThat(plain.send(remote.apply("/q/health")).body()).isEqualTo("UP");
+        assertThat(plain.send(remote.apply("/q/metrics").header("Cookie", cookie))
+                        .body())
+                .isEqualTo("unnamed");
+        assertThat(user(plain, "Authorization", admin).body()).isEqualTo("User:admin");
     }
 
     @Test

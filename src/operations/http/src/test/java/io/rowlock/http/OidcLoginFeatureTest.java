@@ -53,6 +53,7 @@ class OidcLoginFeatureTest implements OidcProvider {
                 HttpFixture.DEFAULTS,
                 List.of(new EchoFeature("/api/v1", false)),
                 this,
+                context -> context.end("unnamed"),
                 () -> fixture.gateway(1)));
     }
 

@@ -55,7 +55,16 @@ class SlowClientsTest {
     void serve() {
         server = fixture.serve(
                 () -> fixture.gateway(1),
-                new HttpSettings(true, false, Set.of(), Set.of(), BODY_LIMIT, SLOTS, Duration.ofHours(1), false),
+                new HttpSettings(
+                        true,
+                        false,
+                        Set.of(),
+                        Set.of(),
+                        BODY_LIMIT,
+                        SLOTS,
+                        Duration.ofHours(1),
+                        null,
+                        HttpFixture.PLAIN),
                 new EchoFeature("/api/v1", false),
                 new EchoFeature("/", true));
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Set;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -12,8 +13,20 @@ import org.junit.jupiter.params.provider.CsvSource;
 class SourcePolicyTest {
 
     private static SourcePolicy policy(boolean allowRemote, String allowedHost) {
+        return policy(allowRemote, allowedHost, HttpFixture.PLAIN);
+    }
+
+    private static SourcePolicy policy(boolean allowRemote, String allowedHost, HttpTransport transport) {
         return new SourcePolicy(new HttpSettings(
-                true, allowRemote, Set.of(allowedHost), Set.of("node-1"), 1024, 1, Duration.ofHours(1), false));
+                true,
+                allowRemote,
+                Set.of(allowedHost),
+                Set.of("node-1"),
+                1024,
+                1,
+                Duration.ofHours(1),
+                null,
+                transport));
     }
 
     @ParameterizedTest
@@ -31,7 +44,7 @@ class SourcePolicyTest {
             """)
     void aRejectionOfAnAnonymousClientNamesTheSetting(
             String client, String host, boolean allowRemote, String allowedHost, String setting) {
-        RequestSource source = new RequestSource(new InetSocketAddress(client, 1), false, host, null);
+        RequestSource source = new RequestSource(new InetSocketAddress(client, 1), false, false, false, host, null);
 
         String rejection = policy(allowRemote, allowedHost).checkAnonymous(source);
 
@@ -54,7 +67,49 @@ class SourcePolicyTest {
             """)
     void onlyPagesOfTheHostOrOfAListedNameMaySendRequests(
             String origin, String host, String allowedHost, boolean admitted) {
-        assertThat(policy(true, allowedHost).checkOrigin(new RequestSource(null, false, host, origin)) == null)
+        assertThat(policy(true, allowedHost).checkOrigin(new RequestSource(null, false, false, false, host, origin))
+                        == null)
                 .isEqualTo(admitted);
+    }
+
+    /** Behind a wildcard, a translated address from another host can equal the node's own. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            127.0.0.1 | false | false | false | true  | true
+            127.0.0.1 | false | true  | false | false | false
+            192.0.2.1 | false | false | true  | false | false
+            192.0.2.1 | true  | false | true  | false | true
+            192.0.2.2 | false | false | true  | true  | true
+            192.0.2.2 | false | true  | true  | false | false
+            192.0.2.2 | false | false | false | false | false
+            """)
+    void onlyClientsOnThisMachineMayGoWithoutTls(
+            String client,
+            boolean encrypted,
+            boolean forwarded,
+            boolean bindsOneAddress,
+            boolean local,
+            boolean admitted) {
+        SourcePolicy policy = policy(false, "*", new HttpTransport(true, 8443, bindsOneAddress));
+        RequestSource source = new RequestSource(
+                new InetSocketAddress(client, 1),
+                client.equals("192.0.2.2"),
+                encrypted,
+                forwarded,
+                "192.0.2.2:8080",
+                null);
+
+        assertThat(policy.checkAnonymous(source) == null).isEqualTo(local);
+        assertThat(policy.checkEncryption(source) == null).isEqualTo(admitted);
+    }
+
+    @Test
+    void aRejectionOfPlainHttpNamesTheHttpsAddress() {
+        SourcePolicy policy = policy(true, "*", new HttpTransport(true, 8444, false));
+        RequestSource source =
+                new RequestSource(new InetSocketAddress("192.0.2.1", 1), false, false, false, "node-1:8081", null);
+
+        assertThat(policy.checkEncryption(source)).contains("https://node-1:8444/", "rowlock.http.tls-proxy=true");
+        assertThat(policy.httpsUrl(source)).isEqualTo("https://node-1:8444/");
     }
 }

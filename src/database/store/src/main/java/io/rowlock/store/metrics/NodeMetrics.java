@@ -10,6 +10,9 @@ public final class NodeMetrics {
 
     public static final Metric INFO = Metric.gauge(
             "rowlock_node_info", "Always 1; the labels identify the node and its cluster", "node", "cluster");
+    public static final Metric NAMES_HIDDEN = Metric.gauge(
+            "rowlock_metrics_names_hidden",
+            "1 if this response hides the names of topics, groups and users, because the scrape has no login, otherwise 0");
     public static final Metric SQL_TIMES = Metric.histogram(
             "rowlock_sql_seconds",
             "Duration of PostgreSQL transactions by thread pool, including retries and the wait for a connection",
@@ -46,6 +49,7 @@ public final class NodeMetrics {
         return Stream.concat(
                         Stream.of(
                                 INFO,
+                                NAMES_HIDDEN,
                                 SQL_TIMES,
                                 SQL_ERRORS,
                                 SQL_CONNECTIONS,

@@ -39,12 +39,13 @@ public final class RowlockProcess extends ServerProcess {
      *     chosen here
      */
     public static RowlockProcess in(Path home, List<String> jvmOptions, Map<String, String> settings) {
-        List<Integer> ports = FreePorts.take(3);
+        List<Integer> ports = FreePorts.take(4);
         Map<String, String> all = new LinkedHashMap<>();
         all.put("rowlock.data-dir", home.resolve("data").toString());
         all.put("rowlock.listeners.client.port", ports.get(0).toString());
         all.put("rowlock.listeners.peer.port", ports.get(1).toString());
         all.put("quarkus.http.port", ports.get(2).toString());
+        all.put("quarkus.http.ssl-port", ports.get(3).toString());
         all.putAll(settings);
         return new RowlockProcess(home, List.copyOf(jvmOptions), all);
     }
@@ -158,6 +159,11 @@ public final class RowlockProcess extends ServerProcess {
     /** The port of health and metrics. */
     public int httpPort() {
         return Integer.parseInt(setting("quarkus.http.port"));
+    }
+
+    /** The node binds it only if it has a certificate. */
+    public int httpsPort() {
+        return Integer.parseInt(setting("quarkus.http.ssl-port"));
     }
 
     @Override

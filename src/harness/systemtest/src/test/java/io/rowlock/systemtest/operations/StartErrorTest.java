@@ -141,6 +141,12 @@ class StartErrorTest {
     }
 
     @Test
+    void aListenerBeyondLoopbackWithoutALogin() {
+        assertThat(refusal(CONFIGURATION, Map.of("rowlock.listeners.client.host", "0.0.0.0")))
+                .contains("rowlock.listeners.client.protocol=SASL_SSL", "rowlock.security.open=true");
+    }
+
+    @Test
     void aDataDirectoryThatIsAFile() throws IOException {
         Path file = TestServers.freshHome("file").resolveSibling("a-file");
         Files.createDirectories(file.getParent());

@@ -10,7 +10,6 @@ import io.rowlock.systemtest.OutputOnFailure;
 import io.rowlock.systemtest.PemFiles;
 import io.rowlock.systemtest.process.RowlockProcess;
 import io.rowlock.testkit.TestCertificate;
-import io.rowlock.testkit.port.FreePorts;
 import io.rowlock.testkit.tier.SafetyTier;
 import io.rowlock.testkit.wait.Wait;
 import java.io.InputStream;
@@ -31,14 +30,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The HTTP guards inside Quarkus, on a secured node with HTTPS set up as the Helm chart does. */
+/** The HTTP guards inside Quarkus, on a secured node whose HTTPS has a certificate of its own. */
 @SafetyTier
 class SecuredHttpTest {
 
     private final SecuredNode node = new SecuredNode();
     private final TestCertificate authority = TestCertificate.authority("CN=http");
     private final HttpClient client = trusting(authority);
-    private final int port = FreePorts.take();
+    private final int port = node.process().httpsPort();
 
     @RegisterExtension
     final OutputOnFailure output = new OutputOnFailure(node.process());
@@ -75,7 +74,6 @@ class SecuredHttpTest {
             // On a busy machine, Vert.x would log a slow start with an exception.
             process.set("quarkus.vertx.warning-exception-time", "1H");
             process.setEnvironment("QUARKUS_HTTP_TLS_CONFIGURATION_NAME", "http");
-            process.setEnvironment("QUARKUS_HTTP_SSL_PORT", Integer.toString(port));
             process.setEnvironment(
                     "QUARKUS_TLS_HTTP_KEY_STORE_PEM_NODE_CERT",
                     pem.certificate().toString());

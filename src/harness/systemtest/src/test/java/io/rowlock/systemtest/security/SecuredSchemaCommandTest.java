@@ -13,11 +13,7 @@ import io.rowlock.systemtest.process.CommandResult;
 import io.rowlock.systemtest.process.RowlockProcess;
 import io.rowlock.systemtest.process.TestServers;
 import io.rowlock.testkit.TestCertificate;
-import io.rowlock.testkit.port.FreePorts;
-import io.rowlock.testkit.project.ProjectLayout;
 import io.rowlock.testkit.tier.LongTier;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,7 +24,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** Runs {@code schema}, {@code produce} and {@code consume} as processes, with SASL_SSL to the node and HTTPS to its registry. */
 @LongTier
 class SecuredSchemaCommandTest {
-    private static final Path HTTP_GUIDE = ProjectLayout.root().resolve("docs/security/secure-a-cluster.md");
     private static final String STRANGER = "bob";
     private static final int DENIED = 4;
     private static final String SCHEMA = """
@@ -38,7 +33,6 @@ class SecuredSchemaCommandTest {
 
     private final SecuredNode node = new SecuredNode();
     private final Login alice = node.login("SASL_SSL", "SCRAM-SHA-512");
-    private final int httpsPort = FreePorts.take();
     private final RowlockProcess client = TestServers.commandLine("schema-command");
 
     @RegisterExtension
@@ -49,7 +43,6 @@ class SecuredSchemaCommandTest {
     @Test
     void theRegistryAppliesTheLoginAndTheAclsOfTheKafkaConnection() throws Exception {
         try (node) {
-            turnOnHttps();
             node.start();
             try (Admin admin = node.admin()) {
                 Rights.createUser(admin, STRANGER, PASSWORD);
@@ -61,22 +54,6 @@ class SecuredSchemaCommandTest {
             aUserWithoutRightsIsDenied(topic);
             aWrongPasswordOrAuthorityIsRejected();
         }
-    }
-
-    /** Applies the guide's settings, with the certificate of the Kafka listeners. */
-    private void turnOnHttps() throws IOException {
-        RowlockProcess process = node.process();
-        Path directory = Path.of(process.setting("quarkus.tls.kafka.key-store.pem.0.cert"))
-                .getParent();
-        String guide = Files.readString(HTTP_GUIDE);
-        assertThat(guide).contains("## Turn on HTTPS");
-        guide.substring(guide.indexOf("## Turn on HTTPS"))
-                .split("```(properties)?\n", 3)[1]
-                .replace("/tls/", directory + "/")
-                .lines()
-                .map(line -> line.split("=", 2))
-                .forEach(setting -> process.set(setting[0], setting[1]));
-        process.set("quarkus.http.ssl-port", Integer.toString(httpsPort));
     }
 
     private void aUserWithRightsEncodesAndDecodes(String topic) {
@@ -122,7 +99,7 @@ class SecuredSchemaCommandTest {
         command.addAll(client.commandLine(line.split(" ")));
         command.addAll(List.of(
                 "--bootstrap-server=" + alice.bootstrap(),
-                "--registry-url=https://127.0.0.1:" + httpsPort + "/registry",
+                "--registry-url=https://127.0.0.1:" + node.process().httpsPort() + "/registry",
                 "--tls-ca=" + alice.pem().authority(),
                 "--user=" + user));
         command.addAll(List.of(overrides));

@@ -94,10 +94,12 @@ class TlsTest {
             awaitLine(node, "the private key does not belong to the certificate CN=first");
             assertThat(served(pemPort)).isEqualTo(first.certificate());
             assertThat(served(jksPort)).isEqualTo(first.certificate());
+            assertThat(served(node.httpsPort())).isEqualTo(first.certificate());
 
             TestCertificate.writeJks(second.keyStore(), jks);
             awaitLine(node, "Listener jks uses the certificate CN=second");
             assertThat(served(jksPort)).isEqualTo(second.certificate());
+            Wait.until("the renewal of HTTPS", () -> served(node.httpsPort()).equals(second.certificate()));
             Files.writeString(pem.certificate(), second.certificatePem());
             TestCertificate.write(second.keyStore(), keyStore);
             awaitLine(node, "Listener secure uses the certificate CN=second");
