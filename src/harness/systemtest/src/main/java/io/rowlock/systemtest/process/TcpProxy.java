@@ -1,5 +1,10 @@
 package io.rowlock.systemtest.process;
 
+import java.nio.charset.StandardCharsets;
+import java.io.ByteArrayOutputStream;
+import java.util.Objects;
+import java.util.List;
+import java.util.Map;
 import io.rowlock.systemtest.process.Link.Way;
 import io.rowlock.testkit.port.FreePorts;
 import java.io.IOException;
@@ -41,6 +46,9 @@ public final class TcpProxy implements AutoCloseable {
     private @Nullable ServerSocket server;
     private volatile boolean closed;
 
+    /** The forwarded bytes by the socket that they came from. Null unless they are captured. */
+    private volatile @Nullable Map<Socket, ByteArrayOutputStream> captured;
+
     /**
      * @param target the destination port, looked up for each connection
      * @param linkOf the link that a connection uses, by the port from which it comes
@@ -59,6 +67,23 @@ public final class TcpProxy implements AutoCloseable {
     /** Whether a client has an open connection that leads to this port, which may be a former target. */
     public boolean hasConnectionTo(int targetPort) {
         return open.stream().anyMatch(socket -> socket.getPort() == targetPort);
+    }
+
+    /** Captures the forwarded bytes from now on, instead of those before. */
+    public void startCapture() {
+        captured = new ConcurrentHashMap<>();
+    }
+
+    /** Returns each direction of each connection, with one character for each byte. */
+    public List<String> capture() {
+        return Objects.requireNonNull(captured, "no capture was started").values().stream()
+                .map(bytes -> bytes.toString(StandardCharsets.ISO_8859_1))
+                .toList();
+    }
+
+    /** Breaks the open connections, and keeps listening. */
+    public void disconnect() {
+        open.forEach(this::end);
     }
 
     private static void run(String name, Runnable task) {
@@ -172,6 +197,10 @@ public final class TcpProxy implements AutoCloseable {
             OutputStream out = to.getOutputStream();
             for (int read = in.read(chunk); read >= 0; read = in.read(chunk)) {
                 link.pass(way);
+                Map<Socket, ByteArrayOutputStream> streams = captured;
+                if (streams != null) {
+                    streams.computeIfAbsent(from, any -> new ByteArrayOutputStream()).write(chunk, 0, read);
+                }
                 out.write(chunk, 0, read);
             }
         } catch (IOException expected) {
@@ -200,6 +229,6 @@ public final class TcpProxy implements AutoCloseable {
     public void close() {
         closed = true;
         refuse();
-        open.forEach(this::end);
+        disconnect();
     }
 }
