@@ -1,5 +1,6 @@
 package io.rowlock.bench.security;
 
+import io.rowlock.systemtest.process.RowlockCluster;
 import io.rowlock.bench.broker.LaunchMode;
 import io.rowlock.bench.cli.UsageException;
 import io.rowlock.bench.report.Spread;
@@ -37,6 +38,7 @@ public final class SecurityBenchmark {
 
     public static final String USAGE = """
             security tls      compares CPU time under TLS with Kafka's
+            security peers    compares the CPU time of three nodes with and without encryption between them
             security acls     measures CPU time with 10,000 ACLs, and the accuracy of a quota
             security plaintext JAR  compares CPU time without security with that of another Rowlock node
             """;
@@ -46,6 +48,7 @@ public final class SecurityBenchmark {
     /** How often the records are consumed. One read takes too few of the 10 ms ticks in which CPU time is counted. */
     private static final int READS = 4;
 
+    private static final int NODES = 3;
     private static final int RUNS = 9;
     private static final int WARM_UP_RUNS = 4;
     private static final int ACLS = 10_000;
@@ -65,12 +68,14 @@ public final class SecurityBenchmark {
         try {
             if (words.equals(List.of("tls"))) {
                 benchmark.measureTls();
+            } else if (words.equals(List.of("peers"))) {
+                benchmark.measurePeers();
             } else if (words.equals(List.of("acls"))) {
                 benchmark.measureAclsAndQuota();
             } else if (words.size() == 2 && words.get(0).equals("plaintext")) {
                 benchmark.measurePlaintext(Path.of(words.get(1)).toAbsolutePath());
             } else {
-                throw new UsageException("security takes tls, acls, or plaintext and the jar of a node");
+                throw new UsageException("security takes tls, peers, acls, or plaintext and the jar of a node");
             }
         } catch (ExecutionException e) {
             throw new IllegalStateException("An admin request failed", e.getCause());
@@ -93,6 +98,39 @@ public final class SecurityBenchmark {
                     new Transfers(rowlock, tls.clientSettings(tlsPort)),
                     new Transfers(kafka, tls.clientSettings(kafkaPort)));
         }
+    }
+
+    /** Clients use TLS with both clusters. Consumers cause no traffic between nodes, so this reports only the producer's costs. */
+    private void measurePeers() throws ExecutionException, InterruptedException {
+        TlsListeners tls = new TlsListeners(home);
+        try (RowlockCluster encrypted = cluster("encrypted", tls);
+                RowlockCluster plaintext = cluster("plaintext", tls)) {
+            plaintext.nodes().forEach(node -> node.set("rowlock.listeners.peer.protocol", "PLAINTEXT"));
+            encrypted.start();
+            plaintext.start();
+            List<Transfers.Costs> ones = new ArrayList<>();
+            List<Transfers.Costs> others = new ArrayList<>();
+            for (int run = 0; run < WARM_UP_RUNS + RUNS; run++) {
+                ones.add(transfers(encrypted, tls).run(RECORDS, 0));
+                others.add(transfers(plaintext, tls).run(RECORDS, 0));
+            }
+            print(
+                    "3 replicas, encrypted to plaintext between nodes, produce",
+                    cpu(ones, Transfers.Costs::produce),
+                    cpu(others, Transfers.Costs::produce));
+        }
+    }
+
+    private RowlockCluster cluster(String name, TlsListeners tls) {
+        RowlockCluster cluster = RowlockCluster.direct(
+                home.resolve(name), NODES, LaunchMode.SAME_HEAP.heap(), id -> tls.nodeSettings(FreePorts.take()));
+        cluster.nodes().forEach(node -> node.set("rowlock.log.durability", "replicated"));
+        return cluster;
+    }
+
+    private static Transfers transfers(RowlockCluster cluster, TlsListeners tls) {
+        int port = Integer.parseInt(cluster.node(1).setting("rowlock.listeners.tls.port"));
+        return new Transfers(cluster.nodes(), tls.clientSettings(port));
     }
 
     private void measurePlaintext(Path otherJar) throws ExecutionException, InterruptedException {

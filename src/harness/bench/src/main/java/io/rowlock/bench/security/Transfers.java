@@ -21,9 +21,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * Produces and consumes records of 1 KiB in a topic of one partition, with stock clients at their defaults.
  *
+ * @param brokers each has a replica, and the costs are those of all
  * @param client the settings of every client
  */
-record Transfers(ServerProcess broker, Map<String, Object> client) {
+record Transfers(List<? extends ServerProcess> brokers, Map<String, Object> client) {
+
+    Transfers(ServerProcess broker, Map<String, Object> client) {
+        this(List.of(broker), client);
+    }
 
     static final String TOPIC_PREFIX = "transfer-";
 
@@ -37,7 +42,7 @@ record Transfers(ServerProcess broker, Map<String, Object> client) {
     Costs run(int records, int reads) throws ExecutionException, InterruptedException {
         String topic = TOPIC_PREFIX + UUID.randomUUID();
         try (Admin admin = Admin.create(client)) {
-            admin.createTopics(List.of(new NewTopic(topic, 1, (short) 1).configs(Map.of("file.delete.delay.ms", "0"))))
+            admin.createTopics(List.of(new NewTopic(topic, 1, (short) brokers.size()).configs(Map.of("file.delete.delay.ms", "0"))))
                     .all()
                     .get();
             Costs costs = new Costs(
@@ -49,13 +54,17 @@ record Transfers(ServerProcess broker, Map<String, Object> client) {
     }
 
     private Cost measure(int records, Runnable transfer) {
-        double cpuBefore = CpuTime.ofProcess(broker.pid());
+        double cpuBefore = cpuSeconds();
         long start = System.nanoTime();
         transfer.run();
         double bytes = (double) records * RECORD_BYTES;
         return new Cost(
-                (CpuTime.ofProcess(broker.pid()) - cpuBefore) * 1e9 / bytes,
+                (cpuSeconds() - cpuBefore) * 1e9 / bytes,
                 bytes * 1e3 / (double) (System.nanoTime() - start));
+    }
+
+    private double cpuSeconds() {
+        return brokers.stream().mapToDouble(broker -> CpuTime.ofProcess(broker.pid())).sum();
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // The callback reports failures.
