@@ -85,7 +85,9 @@ public record SourceSettings(
             } catch (SQLException e) {
                 throw DatabaseTls.isMissing(e)
                         ? new SQLException(
-                                e.getMessage() + " " + DatabaseTls.advice("the URL of the database"), e.getSQLState(), e)
+                                e.getMessage() + " " + DatabaseTls.advice("the URL of the database"),
+                                e.getSQLState(),
+                                e)
                         : e;
             }
         });

@@ -32,13 +32,15 @@ class DatabaseTlsTest {
             shop                               | false
             """)
     void aRemoteServerNeedsTlsUnlessTheUrlHasAMode(String address, boolean needed) {
-        assertThat(DatabaseTls.isNeeded("jdbc:postgresql:" + address, List.of("user"))).isEqualTo(needed);
+        assertThat(DatabaseTls.isNeeded("jdbc:postgresql:" + address, List.of("user")))
+                .isEqualTo(needed);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"sslmode", "ssl.mode", "ssl"})
     void aPropertyChoosesAModeToo(String name) {
-        assertThat(DatabaseTls.isNeeded("jdbc:postgresql://db/shop", List.of(name))).isFalse();
+        assertThat(DatabaseTls.isNeeded("jdbc:postgresql://db/shop", List.of(name)))
+                .isFalse();
     }
 
     @Test
@@ -52,8 +54,8 @@ class DatabaseTlsTest {
                 }
             });
             new Thread(afterRejection, "server-without-tls").start();
-            String url = DatabaseTls.require(
-                    "jdbc:postgresql://127.0.0.1:" + server.getLocalPort() + "/shop?connectTimeout=60&loginTimeout=60&sslResponseTimeout=60000");
+            String url = DatabaseTls.require("jdbc:postgresql://127.0.0.1:" + server.getLocalPort()
+                    + "/shop?connectTimeout=60&loginTimeout=60&sslResponseTimeout=60000");
 
             assertThatThrownBy(new SourceSettings("shop", url, "app", "secret", null)::connect)
                     .hasMessageContainingAll("ssl=on", "sslmode=disable");

@@ -304,8 +304,7 @@ public final class RunningBroker {
                     peerListeners.add(open(broker.peerListener(dependencies.vertx(), peer)));
                 }
                 return new Peers(
-                        broker.authenticated(
-                                peerNetwork(config, ports, peers.get(0))),
+                        broker.authenticated(peerNetwork(config, ports, peers.get(0))),
                         reachability.start(),
                         pool("rowlock-probe", 1));
             });

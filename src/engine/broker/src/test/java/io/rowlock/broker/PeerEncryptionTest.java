@@ -2,65 +2,65 @@ package io.rowlock.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.netty.handler.ssl.ClientAuth;
+import io.netty.handler.ssl.SslContext;
+import io.netty.handler.ssl.SslContextBuilder;
+import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
+import io.rowlock.broker.cluster.feature.Feature;
 import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.feature.FeatureUpgrade;
 import io.rowlock.broker.cluster.feature.NodeFeatures;
 import io.rowlock.broker.cluster.image.Endpoint;
+import io.rowlock.broker.cluster.image.MetadataDelta;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.memory.InMemoryMetadataStore;
 import io.rowlock.broker.cluster.store.NodeRegistration;
 import io.rowlock.broker.cluster.store.RegistrationResult.Registered;
 import io.rowlock.broker.partition.storage.Durability;
 import io.rowlock.broker.security.AuditLog;
+import io.rowlock.broker.security.ListenerSecurity;
+import io.rowlock.broker.security.SecurityProtocol;
 import io.rowlock.broker.security.peer.AuthenticatedNetwork;
 import io.rowlock.broker.security.peer.PeerAuthenticator;
-import io.rowlock.broker.wire.RawClient;
+import io.rowlock.broker.security.tls.RegisteredProtocolNetwork;
 import io.rowlock.net.peer.PeerConnection;
 import io.rowlock.net.peer.PeerNetwork;
 import io.rowlock.net.peer.PeerUnreachableException;
 import io.rowlock.net.peer.TcpPeerNetwork;
+import io.rowlock.net.tls.ClientTls;
+import io.rowlock.net.tls.SelfSignedKey;
+import io.rowlock.net.tls.ServerTls;
 import io.rowlock.ports.SystemClock;
 import io.rowlock.ports.SystemRandom;
 import io.rowlock.protocol.ApiKey;
 import io.rowlock.protocol.message.ApiVersionsRequest;
 import io.rowlock.protocol.message.ApiVersionsResponse;
 import io.rowlock.testkit.LoggedWarnings;
+import io.rowlock.testkit.TestCertificate;
 import io.rowlock.testkit.wait.Wait;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
-import io.netty.handler.ssl.ClientAuth;
-import io.netty.handler.ssl.SslContext;
-import io.netty.handler.ssl.SslContextBuilder;
-import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
-import io.rowlock.broker.cluster.feature.Feature;
-import io.rowlock.broker.cluster.image.MetadataDelta;
-import io.rowlock.broker.security.ListenerSecurity;
-import io.rowlock.broker.security.SecurityProtocol;
-import io.rowlock.broker.security.tls.RegisteredProtocolNetwork;
-import io.rowlock.net.tls.ClientTls;
-import io.rowlock.net.tls.SelfSignedKey;
-import io.rowlock.net.tls.ServerTls;
-import io.rowlock.testkit.TestCertificate;
-import java.net.ServerSocket;
-import java.util.HashMap;
 import java.util.Objects;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicReference;
 import javax.net.SocketFactory;
 import javax.net.ssl.SSLContext;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -111,11 +111,13 @@ class PeerEncryptionTest {
         SocketFactory onward = encryptsAgain ? tls.getSocketFactory() : SocketFactory.getDefault();
         ExecutorService threads = Executors.newCachedThreadPool();
         try (BrokerInProcess broker = start(120_000);
-                ServerSocket proxy = tls.getServerSocketFactory().createServerSocket(0, 1, InetAddress.getLoopbackAddress());
+                ServerSocket proxy =
+                        tls.getServerSocketFactory().createServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 Socket listener = onward.createSocket(HOST, listen(broker, true))) {
             Future<Long> relayed = threads.submit(() -> {
                 try (Socket client = proxy.accept()) {
-                    Future<Long> requests = threads.submit(() -> client.getInputStream().transferTo(listener.getOutputStream()));
+                    Future<Long> requests =
+                            threads.submit(() -> client.getInputStream().transferTo(listener.getOutputStream()));
                     listener.getInputStream().transferTo(client.getOutputStream());
                     return requests.get();
                 }
@@ -145,7 +147,8 @@ class PeerEncryptionTest {
 
             assertThatThrownBy(() -> assertServed(plain)).hasCauseInstanceOf(PeerUnreachableException.class);
             assertServed(encrypted);
-            assertThatThrownBy(() -> connect(broker, port, "PLAINTEXT")).hasCauseInstanceOf(PeerUnreachableException.class);
+            assertThatThrownBy(() -> connect(broker, port, "PLAINTEXT"))
+                    .hasCauseInstanceOf(PeerUnreachableException.class);
             assertThat(audit.messages()).anyMatch(line -> line.contains("does not encrypt the connection"));
         }
     }
@@ -178,7 +181,13 @@ class PeerEncryptionTest {
             authenticator.onChange(
                     before,
                     after,
-                    new MetadataDelta(after.version(), false, after.clusterId(), List.copyOf(after.nodes()), List.of(), Set.of()));
+                    new MetadataDelta(
+                            after.version(),
+                            false,
+                            after.clusterId(),
+                            List.copyOf(after.nodes()),
+                            List.of(),
+                            Set.of()));
 
             Wait.result(plain.closed());
         }
@@ -202,11 +211,14 @@ class PeerEncryptionTest {
     @Test
     void onlyThePreviousReleaseWithTlsNeedsCertificates() {
         registerPreviousRelease("PLAINTEXT");
-        assertThat(RegisteredProtocolNetwork.needingCertificates(PeerLogins.image(store))).isEmpty();
+        assertThat(RegisteredProtocolNetwork.needingCertificates(PeerLogins.image(store)))
+                .isEmpty();
         registerPreviousRelease("SSL");
-        assertThat(RegisteredProtocolNetwork.needingCertificates(PeerLogins.image(store))).isPresent();
+        assertThat(RegisteredProtocolNetwork.needingCertificates(PeerLogins.image(store)))
+                .isPresent();
         register(NodeFeatures.DEFAULT, "SSL");
-        assertThat(RegisteredProtocolNetwork.needingCertificates(PeerLogins.image(store))).isEmpty();
+        assertThat(RegisteredProtocolNetwork.needingCertificates(PeerLogins.image(store)))
+                .isEmpty();
     }
 
     private MetadataImage image() {
@@ -220,7 +232,8 @@ class PeerEncryptionTest {
 
     private static int listen(BrokerInProcess broker, boolean selfSigned) throws Exception {
         SelfSignedKey own = SelfSignedKey.generate("CN=node");
-        SslContext context = SslContextBuilder.forServer(own.key(), own.certificate()).build();
+        SslContext context =
+                SslContextBuilder.forServer(own.key(), own.certificate()).build();
         ServerTls tls = new ServerTls(() -> context, ClientAuth.NONE, LIMIT, selfSigned);
         return broker.openPeerListener(0, new ListenerSecurity(SecurityProtocol.SSL, List.of(), tls));
     }

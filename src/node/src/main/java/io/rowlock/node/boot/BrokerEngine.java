@@ -1,10 +1,5 @@
 package io.rowlock.node.boot;
 
-import java.time.Instant;
-import io.rowlock.broker.cluster.link.LinkDefinition;
-import io.rowlock.node.tls.CertificateExpiries;
-import io.rowlock.node.tls.ConfiguredCertificates;
-import io.rowlock.broker.security.tls.RegisteredProtocolNetwork;
 import io.agroal.api.AgroalDataSource;
 import io.quarkus.agroal.DataSource;
 import io.rowlock.broker.BrokerHealth;
@@ -17,6 +12,7 @@ import io.rowlock.broker.assembly.ListenerAddress;
 import io.rowlock.broker.backup.spi.BackupConfig;
 import io.rowlock.broker.cluster.backup.BackupState;
 import io.rowlock.broker.cluster.backup.RestoreOrigin;
+import io.rowlock.broker.cluster.link.LinkDefinition;
 import io.rowlock.broker.gateway.BrokerGateway;
 import io.rowlock.broker.link.source.LinkKeyring;
 import io.rowlock.broker.link.spi.LinkPorts;
@@ -24,6 +20,7 @@ import io.rowlock.broker.link.spi.LinkReportStore;
 import io.rowlock.broker.metrics.MetricSink;
 import io.rowlock.broker.outbox.source.OutboxSource;
 import io.rowlock.broker.security.PrincipalMappingRules;
+import io.rowlock.broker.security.tls.RegisteredProtocolNetwork;
 import io.rowlock.broker.stats.NodeStats;
 import io.rowlock.broker.wire.RequestTrace;
 import io.rowlock.node.backup.NodeSections;
@@ -34,6 +31,8 @@ import io.rowlock.node.config.SecurityRisks;
 import io.rowlock.node.link.SchemaCopier;
 import io.rowlock.node.link.SecuredSourceNetworks;
 import io.rowlock.node.registry.NodeRegistry;
+import io.rowlock.node.tls.CertificateExpiries;
+import io.rowlock.node.tls.ConfiguredCertificates;
 import io.rowlock.node.tls.ListenerCertificates;
 import io.rowlock.ports.Clock;
 import io.rowlock.ports.objects.ObjectStore;
@@ -43,6 +42,7 @@ import io.rowlock.sql.SourceSettings;
 import io.rowlock.store.database.ConnectionProbe;
 import jakarta.inject.Singleton;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -146,14 +146,17 @@ public class BrokerEngine implements Engine {
     }
 
     private static void checkPeerEncryption(Context context) {
-        if (context.settings().listeners(true).stream().anyMatch(peer -> peer.advertised().isSelfSigned())) {
-            RegisteredProtocolNetwork.needingCertificates(context.metadata().image()).ifPresent(node -> {
-                throw new StartupException(
-                        ExitCode.CONFIGURATION,
-                        "Node " + node.id() + " runs the previous release with TLS on its peer listener, and would not"
-                                + " encrypt its requests to this node: keep rowlock.listeners.peer.protocol=SSL and its"
-                                + " certificate until all nodes are upgraded.");
-            });
+        if (context.settings().listeners(true).stream()
+                .anyMatch(peer -> peer.advertised().isSelfSigned())) {
+            RegisteredProtocolNetwork.needingCertificates(context.metadata().image())
+                    .ifPresent(node -> {
+                        throw new StartupException(
+                                ExitCode.CONFIGURATION,
+                                "Node " + node.id()
+                                        + " runs the previous release with TLS on its peer listener, and would not"
+                                        + " encrypt its requests to this node: keep rowlock.listeners.peer.protocol=SSL and its"
+                                        + " certificate until all nodes are upgraded.");
+                    });
         }
     }
 

@@ -1,7 +1,7 @@
 package io.rowlock.node.config;
 
-import io.rowlock.broker.cluster.image.Endpoint;
 import io.netty.handler.ssl.ClientAuth;
+import io.rowlock.broker.cluster.image.Endpoint;
 import io.rowlock.broker.security.SaslMechanism;
 import io.rowlock.broker.security.SecurityProtocol;
 import io.rowlock.ports.settings.InvalidConfigException;
@@ -88,7 +88,8 @@ final class ListenerProtocols {
                 .filter(value -> !value.equalsIgnoreCase(key.defaultValue()))
                 .isPresent()) {
             throw new InvalidConfigException(key.displayName() + " has no effect, because " + protocolKey.displayName()
-                    + " is " + (selfSigned ? "not set" : protocol) + ": remove it, or set the protocol to " + protocols + ".");
+                    + " is " + (selfSigned ? "not set" : protocol) + ": remove it, or set the protocol to " + protocols
+                    + ".");
         }
     }
 

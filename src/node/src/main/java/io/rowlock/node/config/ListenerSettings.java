@@ -23,7 +23,8 @@ public record ListenerSettings(
         int port,
         Endpoint advertised,
         List<SaslMechanism> saslMechanisms,
-        @Nullable TlsSettings tls, TlsSettings.Engine tlsEngine) {
+        @Nullable TlsSettings tls,
+        TlsSettings.Engine tlsEngine) {
 
     /** The name of the inter-node listener. */
     public static final String PEER = "peer";

@@ -1,12 +1,12 @@
 package io.rowlock.node.config;
 
-import java.util.Map;
 import io.rowlock.broker.cluster.image.Endpoint;
 import io.rowlock.ports.settings.InvalidConfigException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 import org.eclipse.microprofile.config.Config;
 
@@ -23,7 +23,10 @@ final class Listeners {
         Map<String, String> segments = NodeKeys.namesBelow(NodeKeys.LISTENERS, config);
         boolean clientsUseTls = segments.entrySet().stream()
                 .anyMatch(each -> !each.getKey().equals(ListenerSettings.PEER)
-                        && NodeKeys.LISTENER_PROTOCOL.of(each.getValue()).read(config).usesTls());
+                        && NodeKeys.LISTENER_PROTOCOL
+                                .of(each.getValue())
+                                .read(config)
+                                .usesTls());
         segments.forEach((name, segment) -> listeners.add(listener(config, name, segment, clientsUseTls)));
         for (int i = 0; i < listeners.size(); i++) {
             ListenerSettings one = listeners.get(i);
@@ -73,7 +76,7 @@ final class Listeners {
                 new Endpoint(advertisedHost, advertisedPort, security.registeredProtocol()),
                 security.saslMechanisms(),
                 security.tls(),
- security.engine());
+                security.engine());
     }
 
     private static String host(Config config, NodeKey<String> key) {

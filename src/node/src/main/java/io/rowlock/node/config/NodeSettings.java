@@ -89,7 +89,8 @@ public record NodeSettings(
     }
 
     private static boolean encryptsClients(List<ListenerSettings> listeners) {
-        return listeners.stream().anyMatch(one -> !one.isForPeers() && one.protocol().usesTls());
+        return listeners.stream()
+                .anyMatch(one -> !one.isForPeers() && one.protocol().usesTls());
     }
 
     /**

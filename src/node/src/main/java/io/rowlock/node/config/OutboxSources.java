@@ -1,8 +1,8 @@
 package io.rowlock.node.config;
 
-import io.rowlock.sql.DatabaseTls;
 import io.rowlock.broker.security.Principal;
 import io.rowlock.ports.settings.InvalidConfigException;
+import io.rowlock.sql.DatabaseTls;
 import io.rowlock.sql.PasswordFile;
 import io.rowlock.sql.SourceSettings;
 import java.util.List;
@@ -25,7 +25,9 @@ final class OutboxSources {
         String url = NodeKeys.SOURCE_URL
                 .of(segment)
                 .find(config)
-                .map(written -> clientsUseTls && DatabaseTls.isNeeded(written, List.of()) ? DatabaseTls.require(written) : written)
+                .map(written -> clientsUseTls && DatabaseTls.isNeeded(written, List.of())
+                        ? DatabaseTls.require(written)
+                        : written)
                 .orElseThrow(() -> new InvalidConfigException(
                         key + ".url is not set: write the JDBC URL of the application's database."));
         String username = NodeKeys.SOURCE_USERNAME.of(segment).find(config).orElse(null);

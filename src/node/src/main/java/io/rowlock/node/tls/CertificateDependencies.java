@@ -28,7 +28,8 @@ public record CertificateDependencies(List<X509Certificate> needed, List<X509Cer
             List<X509Certificate> chain, List<X509Certificate> trusted, boolean verifies, Instant loaded) {
         List<X509Certificate> path = path(chain, trusted);
         if (path.size() > 2 && path.stream().noneMatch(trusted::contains)) {
-            // The other side may trust a certificate before the end, as with a root that an expired root has cross-signed.
+            // The other side may trust a certificate before the end, as with a root that an expired root has
+            // cross-signed.
             path.subList(2, path.size()).removeIf(issuer -> expiry(issuer).isBefore(loaded));
         }
         List<X509Certificate> possible = trusted.stream()

@@ -34,11 +34,19 @@ public record CertificateExpiries(Supplier<List<Use>> uses, Clock clock) {
         for (Use use : uses.get()) {
             use.certificates()
                     .earliest(now)
-                    .ifPresent(first -> byLabel.merge(use.label(), first, BinaryOperator.minBy(CertificateDependencies.BY_EXPIRY)));
+                    .ifPresent(first ->
+                            byLabel.merge(use.label(), first, BinaryOperator.minBy(CertificateDependencies.BY_EXPIRY)));
         }
         byLabel.forEach((label, first) -> {
-            sink.value(BrokerMetrics.CERTIFICATE_EXPIRY, CertificateDependencies.expiry(first).getEpochSecond(), label);
-            sink.value(BrokerMetrics.EXPIRING_CERTIFICATE, 1, label, first.getSubjectX500Principal().getName());
+            sink.value(
+                    BrokerMetrics.CERTIFICATE_EXPIRY,
+                    CertificateDependencies.expiry(first).getEpochSecond(),
+                    label);
+            sink.value(
+                    BrokerMetrics.EXPIRING_CERTIFICATE,
+                    1,
+                    label,
+                    first.getSubjectX500Principal().getName());
         });
     }
 
@@ -47,11 +55,13 @@ public record CertificateExpiries(Supplier<List<Use>> uses, Clock clock) {
         for (Use use : uses.get()) {
             use.certificates().earliest(now).ifPresent(first -> {
                 Instant expiry = CertificateDependencies.expiry(first);
-                String what = "On node " + nodeId + ", the certificate " + first.getSubjectX500Principal().getName() + " of "
-                        + use.description();
+                String what = "On node " + nodeId + ", the certificate "
+                        + first.getSubjectX500Principal().getName() + " of " + use.description();
                 if (expiry.isBefore(now)) {
                     alerts.report(
-                            AlertKind.CERTIFICATE_EXPIRED, "", what + " expired at " + expiry + ", so new connections fail.");
+                            AlertKind.CERTIFICATE_EXPIRED,
+                            "",
+                            what + " expired at " + expiry + ", so new connections fail.");
                 } else if (expiry.isBefore(now.plus(WARNING))) {
                     boolean needed = use.certificates().needed().contains(first);
                     alerts.report(

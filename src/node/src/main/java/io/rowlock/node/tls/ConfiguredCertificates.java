@@ -1,6 +1,5 @@
 package io.rowlock.node.tls;
 
-import io.rowlock.node.config.ListenerSettings;
 import io.quarkus.tls.TlsConfiguration;
 import io.quarkus.tls.TlsConfigurationRegistry;
 import io.quarkus.tls.runtime.config.TlsConfigUtils;
@@ -8,6 +7,7 @@ import io.rowlock.broker.cluster.link.LinkDefinition;
 import io.rowlock.broker.link.source.LinkKeys;
 import io.rowlock.net.credentials.KeyStores;
 import io.rowlock.net.tls.PemKeys;
+import io.rowlock.node.config.ListenerSettings;
 import io.rowlock.node.config.NodeSettings;
 import io.rowlock.node.config.OidcSettings;
 import io.rowlock.node.tls.CertificateExpiries.Use;
@@ -100,8 +100,10 @@ public class ConfiguredCertificates {
             if (stopped) {
                 return false;
             }
-            vertx.setTimer(POLL_INTERVAL.toMillis(), any -> vertx.executeBlocking(this::poll, false)
-                    .onFailure(e -> LOG.log(System.Logger.Level.WARNING, "Cannot check the certificates", e)));
+            vertx.setTimer(
+                    POLL_INTERVAL.toMillis(),
+                    any -> vertx.executeBlocking(this::poll, false)
+                            .onFailure(e -> LOG.log(System.Logger.Level.WARNING, "Cannot check the certificates", e)));
             found.clear();
             addHttp();
             addDatabases();
@@ -133,7 +135,8 @@ public class ConfiguredCertificates {
         }
 
         private void addDatabases() {
-            pools.driverProperties().forEach(driver -> add("PostgreSQL", "the connections to PostgreSQL", () -> of(driver)));
+            pools.driverProperties()
+                    .forEach(driver -> add("PostgreSQL", "the connections to PostgreSQL", () -> of(driver)));
             for (SourceSettings source : settings.outboxSources()) {
                 Properties driver = Driver.parseURL(source.url(), null);
                 if (driver != null) {
@@ -145,10 +148,16 @@ public class ConfiguredCertificates {
         private void addLink(LinkDefinition link) {
             if (link.mode() != LinkDefinition.Mode.FAILED_OVER) {
                 Map<String, String> values = link.settings();
-                add("Link", link.toString(), () -> client(
-                        pem(values.get("ssl.keystore.certificate.chain")), pem(values.get("ssl.truststore.certificates"))));
-                add("Link", "the source registry of " + link, () -> client(
-                        List.of(), pem(values.get(LinkSettingNames.REGISTRY_CERTIFICATES))));
+                add(
+                        "Link",
+                        link.toString(),
+                        () -> client(
+                                pem(values.get("ssl.keystore.certificate.chain")),
+                                pem(values.get("ssl.truststore.certificates"))));
+                add(
+                        "Link",
+                        "the source registry of " + link,
+                        () -> client(List.of(), pem(values.get(LinkSettingNames.REGISTRY_CERTIFICATES))));
             }
         }
 
@@ -169,7 +178,8 @@ public class ConfiguredCertificates {
         }
 
         private CertificateDependencies of(TlsConfiguration tls, boolean verifies) throws GeneralSecurityException {
-            return CertificateDependencies.of(chain(tls.getKeyStore()), entries(tls.getTrustStore()), verifies, started);
+            return CertificateDependencies.of(
+                    chain(tls.getKeyStore()), entries(tls.getTrustStore()), verifies, started);
         }
 
         private CertificateDependencies of(Properties driver) throws Exception {
@@ -212,7 +222,8 @@ public class ConfiguredCertificates {
                 Certificate[] certificates = store.getCertificateChain(alias);
                 List<X509Certificate> chain = certificates == null ? List.of() : x509(Arrays.asList(certificates));
                 if (first.isEmpty()
-                        || (!chain.isEmpty() && CertificateDependencies.BY_EXPIRY.compare(chain.get(0), first.get(0)) < 0)) {
+                        || (!chain.isEmpty()
+                                && CertificateDependencies.BY_EXPIRY.compare(chain.get(0), first.get(0)) < 0)) {
                     first = chain;
                 }
             }

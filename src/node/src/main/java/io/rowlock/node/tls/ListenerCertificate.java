@@ -1,6 +1,5 @@
 package io.rowlock.node.tls;
 
-import io.rowlock.node.config.ListenerSettings;
 import static java.lang.System.Logger.Level.ERROR;
 import static java.lang.System.Logger.Level.INFO;
 import static java.lang.System.Logger.Level.WARNING;
@@ -9,6 +8,7 @@ import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.SslContext;
 import io.rowlock.net.tls.ClientTls;
 import io.rowlock.net.tls.ServerTls;
+import io.rowlock.node.config.ListenerSettings;
 import io.rowlock.node.config.TlsSettings;
 import io.rowlock.ports.Clock;
 import io.rowlock.ports.settings.InvalidConfigException;
@@ -26,7 +26,11 @@ final class ListenerCertificate {
     private static final System.Logger LOG = System.getLogger(ListenerCertificate.class.getName());
 
     private record Loaded(
-            String fingerprint, TlsMaterial material, CertificateDependencies dependencies, SslContext server, SslContext client) {}
+            String fingerprint,
+            TlsMaterial material,
+            CertificateDependencies dependencies,
+            SslContext server,
+            SslContext client) {}
 
     private final String listener;
     private final TlsSettings settings;
@@ -114,7 +118,8 @@ final class ListenerCertificate {
         Loaded next = new Loaded(
                 fingerprint,
                 material,
-                material.dependencies(settings.clientAuth() != ClientAuth.NONE || listener.equals(ListenerSettings.PEER), now()),
+                material.dependencies(
+                        settings.clientAuth() != ClientAuth.NONE || listener.equals(ListenerSettings.PEER), now()),
                 contexts.server(material),
                 contexts.client(material));
         LOG.log(

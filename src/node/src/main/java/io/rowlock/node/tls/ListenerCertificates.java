@@ -1,20 +1,20 @@
 package io.rowlock.node.tls;
 
-import java.security.GeneralSecurityException;
-import java.io.IOException;
-import io.rowlock.net.tls.ServerTls;
 import io.quarkus.tls.TlsConfiguration;
 import io.quarkus.tls.TlsConfigurationRegistry;
 import io.quarkus.tls.runtime.VertxCertificateHolder;
 import io.rowlock.broker.assembly.ListenerAddress;
 import io.rowlock.broker.security.ListenerSecurity;
 import io.rowlock.broker.security.PrincipalMappingRules;
+import io.rowlock.net.tls.ServerTls;
 import io.rowlock.node.config.ListenerSettings;
 import io.rowlock.node.config.TlsSettings;
 import io.rowlock.ports.Clock;
 import io.rowlock.ports.settings.InvalidConfigException;
 import io.vertx.core.Vertx;
 import jakarta.inject.Singleton;
+import java.io.IOException;
+import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -111,7 +111,8 @@ public class ListenerCertificates {
         try {
             return new SelfSignedTls(listener.tlsEngine()).server();
         } catch (GeneralSecurityException | IOException e) {
-            throw new InvalidConfigException("Listener " + listener.name() + " cannot create a key for TLS: " + e.getMessage() + ".");
+            throw new InvalidConfigException(
+                    "Listener " + listener.name() + " cannot create a key for TLS: " + e.getMessage() + ".");
         }
     }
 

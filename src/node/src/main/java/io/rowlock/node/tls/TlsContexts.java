@@ -1,7 +1,5 @@
 package io.rowlock.node.tls;
 
-import javax.net.ssl.TrustManagerFactory;
-import java.security.PrivateKey;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.handler.ssl.OpenSsl;
 import io.netty.handler.ssl.OpenSslContextOption;
@@ -14,10 +12,12 @@ import io.quarkus.runtime.ImageMode;
 import io.rowlock.node.config.TlsSettings;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
+import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
 import java.security.interfaces.ECKey;
 import java.util.Collection;
 import java.util.List;
+import javax.net.ssl.TrustManagerFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,7 +47,10 @@ record TlsContexts(
     }
 
     SslContext client(TlsMaterial material) throws GeneralSecurityException, IOException {
-        return build(SslContextBuilder.forClient().keyManager(material.key(), material.chain()), material.key(), material.trust());
+        return build(
+                SslContextBuilder.forClient().keyManager(material.key(), material.chain()),
+                material.key(),
+                material.trust());
     }
 
     /** Builds a client that presents no certificate. */

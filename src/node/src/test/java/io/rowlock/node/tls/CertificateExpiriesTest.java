@@ -28,12 +28,23 @@ class CertificateExpiriesTest {
         assertThat(problems(List.of(own, issuer), List.of(root), false)).isEmpty();
         for (Duration left : List.of(SOON, PAST)) {
             String start = left.isNegative() ? "certificate-expired" : "certificate-expiring";
-            assertThat(problems(List.of(issuer.issue("CN=node", "EC", left, "localhost"), issuer), List.of(root), false))
-                    .singleElement().asString().startsWith(start).contains("On node 1, the certificate CN=node of listener client");
+            assertThat(problems(
+                            List.of(issuer.issue("CN=node", "EC", left, "localhost"), issuer), List.of(root), false))
+                    .singleElement()
+                    .asString()
+                    .startsWith(start)
+                    .contains("On node 1, the certificate CN=node of listener client");
             assertThat(problems(List.of(own, root.renew(issuer, left)), List.of(), false))
-                    .singleElement().asString().startsWith(start).contains("CN=issuer");
+                    .singleElement()
+                    .asString()
+                    .startsWith(start)
+                    .contains("CN=issuer");
             assertThat(problems(List.of(own, issuer), List.of(root.renew(root, left), other), false))
-                    .singleElement().asString().startsWith(start).contains("CN=root").doesNotContain("remove it");
+                    .singleElement()
+                    .asString()
+                    .startsWith(start)
+                    .contains("CN=root")
+                    .doesNotContain("remove it");
         }
     }
 
@@ -41,23 +52,31 @@ class CertificateExpiriesTest {
     void aRenewedTwinReplacesAnAuthorityButANamesakeDoesNot() throws Exception {
         TestCertificate old = root.renew(root, SOON);
         assertThat(problems(List.of(own, issuer), List.of(old, root), true)).isEmpty();
-        assertThat(problems(List.of(own, issuer), List.of(old, TestCertificate.authority("CN=root")), true)).hasSize(1);
+        assertThat(problems(List.of(own, issuer), List.of(old, TestCertificate.authority("CN=root")), true))
+                .hasSize(1);
     }
 
     @Test
     void anotherAuthorityCountsOnlyWhileItMayVerifyTheOtherSide() throws Exception {
         List<TestCertificate> chain = List.of(own, issuer);
-        assertThat(problems(chain, List.of(root, other.renew(other, SOON)), false)).isEmpty();
+        assertThat(problems(chain, List.of(root, other.renew(other, SOON)), false))
+                .isEmpty();
         assertThat(problems(chain, List.of(root, other.renew(other, SOON)), true))
-                .singleElement().asString().contains("CN=other", "remove it if nothing uses it");
-        assertThat(problems(chain, List.of(root, other.renew(other, PAST)), true)).isEmpty();
+                .singleElement()
+                .asString()
+                .contains("CN=other", "remove it if nothing uses it");
+        assertThat(problems(chain, List.of(root, other.renew(other, PAST)), true))
+                .isEmpty();
         assertThat(problems(List.of(), List.of(other.renew(other, PAST)), true))
-                .singleElement().asString().startsWith("certificate-expired");
+                .singleElement()
+                .asString()
+                .startsWith("certificate-expired");
     }
 
     @Test
     void anExpiredCrossSignatureDoesNotCount() throws Exception {
-        assertThat(problems(List.of(own, issuer, other.renew(root, PAST)), List.of(), false)).isEmpty();
+        assertThat(problems(List.of(own, issuer, other.renew(root, PAST)), List.of(), false))
+                .isEmpty();
     }
 
     private static List<String> problems(List<TestCertificate> chain, List<TestCertificate> trusted, boolean verifies) {

@@ -37,7 +37,8 @@ class ConfiguredCertificatesTest {
         String url = "jdbc:postgresql://localhost/rowlock?sslmode=verify-full&sslrootcert=" + file("database");
         Map<String, String> values = Map.of(
                 "rowlock.outbox.sources.shop.url", "jdbc:postgresql://localhost/shop?sslcert=" + file("shop"),
-                "rowlock.outbox.sources.unverified.url", "jdbc:postgresql://localhost/other?sslrootcert=" + file("unused"),
+                "rowlock.outbox.sources.unverified.url",
+                        "jdbc:postgresql://localhost/other?sslrootcert=" + file("unused"),
                 "rowlock.broker.sasl.oauthbearer.jwks.endpoint.ca.file", file("jwks"),
                 "rowlock.http.oidc.issuer", "https://localhost/realm",
                 "rowlock.http.oidc.client-id", "console",
@@ -59,12 +60,17 @@ class ConfiguredCertificatesTest {
                 "standby",
                 LinkDefinition.Mode.RUNNING,
                 "source",
-                Map.of("ssl.truststore.certificates", pem("source"), LinkSettingNames.REGISTRY_CERTIFICATES, pem("registry")));
+                Map.of(
+                        "ssl.truststore.certificates",
+                        pem("source"),
+                        LinkSettingNames.REGISTRY_CERTIFICATES,
+                        pem("registry")));
         Vertx vertx = Vertx.vertx();
         Pools pools = Pools.open(url, "rowlock", "unused");
         try {
             ConfiguredCertificates certificates = new ConfiguredCertificates(registry, config, pools, vertx);
-            certificates.start(NodeSettings.read(config, files::resolve, warning -> {}), () -> List.of(link), Instant.now());
+            certificates.start(
+                    NodeSettings.read(config, files::resolve, warning -> {}), () -> List.of(link), Instant.now());
 
             assertThat(certificates.uses().stream()
                             .filter(use -> !use.label().equals("JVM"))

@@ -1,12 +1,12 @@
 package io.rowlock.net.peer;
 
-import org.jspecify.annotations.Nullable;
-import java.security.cert.Certificate;
 import io.rowlock.protocol.ApiKey;
 import io.rowlock.protocol.ApiMessage;
+import java.security.cert.Certificate;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The client side of a Kafka connection to another node. Requests are pipelined, and responses arrive in request order.

@@ -1,9 +1,5 @@
 package io.rowlock.net.peer;
 
-import javax.net.ssl.SSLPeerUnverifiedException;
-import io.netty.handler.ssl.SslHandler;
-import io.rowlock.net.tls.ClientTls;
-import java.security.cert.Certificate;
 import static java.lang.System.Logger.Level.DEBUG;
 import static java.lang.System.Logger.Level.WARNING;
 
@@ -11,6 +7,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.handler.ssl.SslHandler;
 import io.rowlock.net.ConnectionResources;
 import io.rowlock.net.EventLoopScheduler;
 import io.rowlock.net.FrameException;
@@ -18,17 +15,20 @@ import io.rowlock.net.FrameReader;
 import io.rowlock.net.FrameWriter;
 import io.rowlock.net.ReceiveBuffer;
 import io.rowlock.net.SocketReceiver;
+import io.rowlock.net.tls.ClientTls;
 import io.rowlock.ports.Scheduler;
 import io.rowlock.protocol.ApiKey;
 import io.rowlock.protocol.ApiMessage;
 import io.rowlock.protocol.MalformedMessageException;
 import java.io.IOException;
+import java.security.cert.Certificate;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import javax.net.ssl.SSLPeerUnverifiedException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -110,7 +110,11 @@ final class TcpPeerConnection extends ChannelInboundHandlerAdapter implements Pe
     void handshakeCompleted(ClientTls tls) throws SSLPeerUnverifiedException {
         encrypted = true;
         if (tls.verification() == ClientTls.Verification.KEY) {
-            unverified = channel.pipeline().get(SslHandler.class).engine().getSession().getPeerCertificates()[0];
+            unverified = channel.pipeline()
+                    .get(SslHandler.class)
+                    .engine()
+                    .getSession()
+                    .getPeerCertificates()[0];
         }
     }
 

@@ -1,7 +1,5 @@
 package io.rowlock.net.peer;
 
-import javax.net.ssl.SSLPeerUnverifiedException;
-import java.util.Objects;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelInitializer;
@@ -24,10 +22,12 @@ import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLPeerUnverifiedException;
 import org.jspecify.annotations.Nullable;
 
 /** Opens TCP connections to other nodes, spread over Vert.x's event loops. Thread-safe. */
@@ -187,8 +187,8 @@ public final class TcpPeerNetwork implements PeerNetwork {
 
         private void handshakeFailed(Throwable cause) {
             String reason = TlsFailures.describe(cause, "the broker");
-            connected.completeExceptionally(
-                    new PeerUnreachableException("the TLS handshake with " + peer + " failed: " + reason, false, cause));
+            connected.completeExceptionally(new PeerUnreachableException(
+                    "the TLS handshake with " + peer + " failed: " + reason, false, cause));
         }
 
         private void succeed() {

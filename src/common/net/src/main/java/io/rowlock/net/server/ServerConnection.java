@@ -1,7 +1,5 @@
 package io.rowlock.net.server;
 
-import io.rowlock.net.tls.PlaintextFallback;
-import java.security.cert.Certificate;
 import static java.lang.System.Logger.Level.DEBUG;
 import static java.lang.System.Logger.Level.WARNING;
 
@@ -21,11 +19,13 @@ import io.rowlock.net.FrameException;
 import io.rowlock.net.FrameReader;
 import io.rowlock.net.ReceiveBuffer;
 import io.rowlock.net.SocketReceiver;
+import io.rowlock.net.tls.PlaintextFallback;
 import io.rowlock.net.tls.TlsFailures;
 import io.rowlock.ports.Scheduler;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
+import java.security.cert.Certificate;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

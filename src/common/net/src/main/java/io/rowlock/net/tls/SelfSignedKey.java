@@ -38,7 +38,13 @@ public record SelfSignedKey(PrivateKey key, X509Certificate certificate) {
                 element(GENERALIZED_TIME, "99991231235959Z".getBytes(US_ASCII)));
         byte[] serialNumber = element(INTEGER, new byte[] {1});
         byte[] content = element(
-                SEQUENCE, serialNumber, algorithm, name, validity, name, pair.getPublic().getEncoded());
+                SEQUENCE,
+                serialNumber,
+                algorithm,
+                name,
+                validity,
+                name,
+                pair.getPublic().getEncoded());
         Signature signature = Signature.getInstance("SHA256withECDSA");
         signature.initSign(pair.getPrivate());
         signature.update(content);

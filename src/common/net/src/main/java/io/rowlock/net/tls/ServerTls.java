@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
  * @param handshakeTimeout a connection is closed if its handshake takes longer
  * @param optional whether a client may also connect without TLS. The connection's handler then decides what it serves
  */
-public record ServerTls(Supplier<SslContext> context, ClientAuth clientAuth, Duration handshakeTimeout, boolean optional) {
+public record ServerTls(
+        Supplier<SslContext> context, ClientAuth clientAuth, Duration handshakeTimeout, boolean optional) {
 
     public static final Duration DEFAULT_HANDSHAKE_TIMEOUT = Duration.ofSeconds(10);
 

@@ -1,7 +1,7 @@
 package io.rowlock.store.database;
 
-import io.rowlock.sql.DatabaseTls;
 import io.rowlock.ports.DidYouMean;
+import io.rowlock.sql.DatabaseTls;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;

@@ -1,6 +1,5 @@
 package io.rowlock.store.database;
 
-import io.rowlock.sql.DatabaseTls;
 import io.agroal.api.AgroalDataSource;
 import io.agroal.api.configuration.AgroalConnectionFactoryConfiguration;
 import io.agroal.api.configuration.AgroalConnectionFactoryConfiguration.TransactionIsolation;
@@ -15,6 +14,7 @@ import io.quarkus.arc.Unremovable;
 import io.quarkus.datasource.common.runtime.DataSourceUtil;
 import io.quarkus.datasource.common.runtime.DatabaseKind;
 import io.quarkus.jdbc.postgresql.runtime.PostgreSQLAgroalConnectionConfigurer;
+import io.rowlock.sql.DatabaseTls;
 import io.rowlock.store.database.ConnectionSettings.Configured;
 import jakarta.annotation.Priority;
 import jakarta.enterprise.inject.Alternative;

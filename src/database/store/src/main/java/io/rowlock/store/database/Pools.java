@@ -1,8 +1,5 @@
 package io.rowlock.store.database;
 
-import org.postgresql.Driver;
-import java.util.Properties;
-import java.util.Objects;
 import io.agroal.api.AgroalDataSource;
 import io.agroal.api.AgroalDataSource.FlushMode;
 import io.agroal.api.configuration.AgroalConnectionFactoryConfiguration.TransactionIsolation;
@@ -21,6 +18,9 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Properties;
+import org.postgresql.Driver;
 
 /** All datasources of the node. */
 @Singleton

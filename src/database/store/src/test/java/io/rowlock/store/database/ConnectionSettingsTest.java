@@ -1,9 +1,9 @@
 package io.rowlock.store.database;
 
-import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.store.database.ConnectionSettings.Configured;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -16,7 +16,8 @@ public record ListenerAddress(
         String host,
         int port,
         ListenerSecurity security,
-        @Nullable ClientTls outgoingTls, @Nullable ClientTls unverifiedTls) {
+        @Nullable ClientTls outgoingTls,
+        @Nullable ClientTls unverifiedTls) {
     public ListenerAddress(String name, String host, int port, ListenerSecurity security) {
         this(name, host, port, security, null, null);
     }

@@ -1,9 +1,9 @@
 package io.rowlock.bench.security;
 
-import io.rowlock.systemtest.process.RowlockCluster;
 import io.rowlock.bench.broker.LaunchMode;
 import io.rowlock.bench.cli.UsageException;
 import io.rowlock.bench.report.Spread;
+import io.rowlock.systemtest.process.RowlockCluster;
 import io.rowlock.systemtest.process.RowlockProcess;
 import io.rowlock.systemtest.process.ServerProcess;
 import io.rowlock.testkit.port.FreePorts;

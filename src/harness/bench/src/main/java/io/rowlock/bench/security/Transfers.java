@@ -42,7 +42,8 @@ record Transfers(List<? extends ServerProcess> brokers, Map<String, Object> clie
     Costs run(int records, int reads) throws ExecutionException, InterruptedException {
         String topic = TOPIC_PREFIX + UUID.randomUUID();
         try (Admin admin = Admin.create(client)) {
-            admin.createTopics(List.of(new NewTopic(topic, 1, (short) brokers.size()).configs(Map.of("file.delete.delay.ms", "0"))))
+            admin.createTopics(List.of(new NewTopic(topic, 1, (short) brokers.size())
+                            .configs(Map.of("file.delete.delay.ms", "0"))))
                     .all()
                     .get();
             Costs costs = new Costs(
@@ -58,13 +59,13 @@ record Transfers(List<? extends ServerProcess> brokers, Map<String, Object> clie
         long start = System.nanoTime();
         transfer.run();
         double bytes = (double) records * RECORD_BYTES;
-        return new Cost(
-                (cpuSeconds() - cpuBefore) * 1e9 / bytes,
-                bytes * 1e3 / (double) (System.nanoTime() - start));
+        return new Cost((cpuSeconds() - cpuBefore) * 1e9 / bytes, bytes * 1e3 / (double) (System.nanoTime() - start));
     }
 
     private double cpuSeconds() {
-        return brokers.stream().mapToDouble(broker -> CpuTime.ofProcess(broker.pid())).sum();
+        return brokers.stream()
+                .mapToDouble(broker -> CpuTime.ofProcess(broker.pid()))
+                .sum();
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // The callback reports failures.

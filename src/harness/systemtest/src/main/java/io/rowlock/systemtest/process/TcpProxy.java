@@ -1,12 +1,8 @@
 package io.rowlock.systemtest.process;
 
-import java.nio.charset.StandardCharsets;
-import java.io.ByteArrayOutputStream;
-import java.util.Objects;
-import java.util.List;
-import java.util.Map;
 import io.rowlock.systemtest.process.Link.Way;
 import io.rowlock.testkit.port.FreePorts;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -16,7 +12,11 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
@@ -199,7 +199,8 @@ public final class TcpProxy implements AutoCloseable {
                 link.pass(way);
                 Map<Socket, ByteArrayOutputStream> streams = captured;
                 if (streams != null) {
-                    streams.computeIfAbsent(from, any -> new ByteArrayOutputStream()).write(chunk, 0, read);
+                    streams.computeIfAbsent(from, any -> new ByteArrayOutputStream())
+                            .write(chunk, 0, read);
                 }
                 out.write(chunk, 0, read);
             }

@@ -1,6 +1,5 @@
 package io.rowlock.systemtest.security;
 
-import org.apache.kafka.common.errors.InvalidReplicaAssignmentException;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -16,7 +15,6 @@ import io.rowlock.systemtest.process.RowlockProcess;
 import io.rowlock.systemtest.process.TcpProxy;
 import io.rowlock.systemtest.process.TestServers;
 import io.rowlock.testkit.TestCertificate;
-import io.rowlock.testkit.port.FreePorts;
 import io.rowlock.testkit.wait.Wait;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -37,6 +35,7 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.InvalidReplicaAssignmentException;
 
 /** Three nodes with the settings of the guide's section on a new secured node. A proxy captures the traffic to each peer listener. */
 final class CapturedCluster implements AutoCloseable {
@@ -50,11 +49,13 @@ final class CapturedCluster implements AutoCloseable {
     static final String PASSWORD = "confidential-password";
     static final String LOAD_TOPIC = "confidential-load";
 
-    private static final Map<Integer, List<Integer>> REPLICAS = Map.of(0, List.of(1, 2, 3), 1, List.of(2, 3, 1), 2, List.of(3, 1, 2));
+    private static final Map<Integer, List<Integer>> REPLICAS =
+            Map.of(0, List.of(1, 2, 3), 1, List.of(2, 3, 1), 2, List.of(3, 1, 2));
     private static final Duration START_TIMEOUT = Duration.ofMinutes(8);
 
     private final List<TcpProxy> proxies = new ArrayList<>();
-    private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private final HttpClient http =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final RowlockCluster processes;
     private final Login login;
 
@@ -101,7 +102,8 @@ final class CapturedCluster implements AutoCloseable {
                     // The node that responds may not know the others yet.
                     .ignoreExceptionsMatching(e -> e.getCause() instanceof InvalidReplicaAssignmentException)
                     .untilAsserted(() -> Clients.done(admin.createTopics(Stream.of(TOPIC, LOAD_TOPIC)
-                                    .map(name -> new NewTopic(name, REPLICAS).configs(Map.of("min.insync.replicas", "2")))
+                                    .map(name ->
+                                            new NewTopic(name, REPLICAS).configs(Map.of("min.insync.replicas", "2")))
                                     .toList())
                             .all()));
         }
@@ -158,14 +160,17 @@ final class CapturedCluster implements AutoCloseable {
                     .header("Content-Type", "application/json")
                     .POST(HttpRequest.BodyPublishers.ofString(
                             "{\"records\": [{\"partition\": 0, \"value\": \"" + HTTP_RECORD + "\"}]}")));
-            assertThat(send(request(node, "/topics/" + TOPIC + "/records?direction=backward"))).contains(HTTP_RECORD);
+            assertThat(send(request(node, "/topics/" + TOPIC + "/records?direction=backward")))
+                    .contains(HTTP_RECORD);
             assertThat(send(request(node, "/groups/" + GROUP))).contains(GROUP);
         }
     }
 
     private static HttpRequest.Builder request(RowlockProcess node, String path) {
         return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + node.httpPort() + "/api/v1" + path))
-                .header("Authorization", "Basic " + Base64.getEncoder().encodeToString((USER + ":" + PASSWORD).getBytes(UTF_8)));
+                .header(
+                        "Authorization",
+                        "Basic " + Base64.getEncoder().encodeToString((USER + ":" + PASSWORD).getBytes(UTF_8)));
     }
 
     /** Repeats the request while a leader or a coordinator moves. */
@@ -188,8 +193,11 @@ final class CapturedCluster implements AutoCloseable {
 
     /** Returns those of this class's records, names and passwords that are in the capture. */
     List<String> leaks() {
-        List<String> streams = proxies.stream().flatMap(proxy -> proxy.capture().stream()).toList();
-        assertThat(streams.stream().mapToInt(String::length).sum()).as("captured bytes").isGreaterThan(1_000);
+        List<String> streams =
+                proxies.stream().flatMap(proxy -> proxy.capture().stream()).toList();
+        assertThat(streams.stream().mapToInt(String::length).sum())
+                .as("captured bytes")
+                .isGreaterThan(1_000);
         return Stream.of(TOPIC, RECORD, HTTP_RECORD, GROUP, TRANSACTION, USER, PASSWORD, LOAD_TOPIC)
                 .filter(text -> streams.stream().anyMatch(stream -> stream.contains(text)))
                 .toList();

@@ -122,7 +122,9 @@ class EncryptedPeersTest {
                     if (node.equals(first)) {
                         tls.keySet().forEach(node::unset);
                         node.launch();
-                        assertThat(node.awaitExit(Clients.PATIENCE)).as(node::output).isEqualTo(2);
+                        assertThat(node.awaitExit(Clients.PATIENCE))
+                                .as(node::output)
+                                .isEqualTo(2);
                         assertThat(node.standardError()).contains("keep rowlock.listeners.peer.protocol=SSL");
                         tls.forEach(node::set);
                     }
@@ -140,7 +142,15 @@ class EncryptedPeersTest {
                 files.resolve("admin.properties"),
                 cluster.login().java().entrySet().stream().map(Object::toString).collect(Collectors.joining("\n")));
         TestServers.commandLine("rotate-encrypted")
-                .run("cluster", "rotate-secret", "--yes", "--timeout=2m", "--command-config", settings.toString(), "-b", cluster.login().bootstrap())
+                .run(
+                        "cluster",
+                        "rotate-secret",
+                        "--yes",
+                        "--timeout=2m",
+                        "--command-config",
+                        settings.toString(),
+                        "-b",
+                        cluster.login().bootstrap())
                 .expectSuccess();
     }
 

@@ -1,7 +1,5 @@
 package io.rowlock.systemtest.security;
 
-import io.rowlock.systemtest.process.PostgresServer;
-import java.net.InetAddress;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.systemtest.Clients;
@@ -9,6 +7,7 @@ import io.rowlock.systemtest.NodeHttp;
 import io.rowlock.systemtest.PemFiles;
 import io.rowlock.systemtest.Scraped;
 import io.rowlock.systemtest.process.CommandResult;
+import io.rowlock.systemtest.process.PostgresServer;
 import io.rowlock.systemtest.process.RowlockCluster;
 import io.rowlock.systemtest.process.RowlockProcess;
 import io.rowlock.systemtest.process.TestServers;
@@ -17,6 +16,7 @@ import io.rowlock.testkit.port.FreePorts;
 import io.rowlock.testkit.project.RequiredTool;
 import io.rowlock.testkit.tier.SafetyTier;
 import io.rowlock.testkit.wait.Wait;
+import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.Certificate;
@@ -132,22 +132,28 @@ class TlsTest {
         TestCertificate expiring = authority.renew(authority, Duration.ofDays(2));
         PemFiles pem = PemFiles.write(files.resolve("pem"), expiring, authority.issue("CN=node"));
         Path hosts = Files.writeString(
-                files.resolve("hosts"), "127.0.0.1 localhost db.test " + InetAddress.getLocalHost().getHostName() + "\n");
+                files.resolve("hosts"),
+                "127.0.0.1 localhost db.test " + InetAddress.getLocalHost().getHostName() + "\n");
         try (PostgresServer postgres = PostgresServer.start(TestServers.freshHome("tls-database"))) {
             String url = "jdbc:postgresql://db.test:" + postgres.port() + "/postgres";
             Map<String, String> settings = pemListener(pem, FreePorts.take());
             settings.putAll(postgres.access().nodeSettings());
             settings.put("quarkus.datasource.jdbc.url", url);
-            settings.put("quarkus.tls.pem.trust-store.pem.certs", pem.authority().toString());
+            settings.put(
+                    "quarkus.tls.pem.trust-store.pem.certs", pem.authority().toString());
             settings.put("quarkus.http.tls-configuration-name", "web");
             settings.put("quarkus.http.ssl-port", "" + FreePorts.take());
             settings.put("quarkus.tls.web.key-store.pem.0.cert", pem.authority().toString());
-            settings.put("quarkus.tls.web.key-store.pem.0.key", Files.writeString(files.resolve("web.key"), expiring.keyPem()).toString());
+            settings.put(
+                    "quarkus.tls.web.key-store.pem.0.key",
+                    Files.writeString(files.resolve("web.key"), expiring.keyPem())
+                            .toString());
             settings.put("rowlock.outbox.sources.shop.url", url + "?sslmode=verify-ca&sslrootcert=" + pem.authority());
             try (RowlockProcess node = TestServers.node("tls-expiry", settings, "-Djdk.net.hosts.file=" + hosts)) {
                 node.launch();
                 assertThat(node.awaitExit(Clients.PATIENCE)).as(node::output).isEqualTo(4);
-                assertThat(node.standardError()).contains("ssl=on", "add sslmode=disable to quarkus.datasource.jdbc.url");
+                assertThat(node.standardError())
+                        .contains("ssl=on", "add sslmode=disable to quarkus.datasource.jdbc.url");
 
                 node.set("quarkus.datasource.jdbc.url", url + "?sslmode=disable");
                 node.start();
@@ -156,9 +162,12 @@ class TlsTest {
                 Scraped metrics = new Scraped();
                 metrics.add(http.metrics());
                 assertThat(List.of("secure", "HTTPS", "Outbox"))
-                        .map(use -> metrics.sum("rowlock_certificate_expiry_timestamp_seconds{listener_name=" + use + "}"))
-                        .containsOnly((double) expiring.certificate().getNotAfter().toInstant().getEpochSecond());
-                assertThat(metrics.sum("rowlock_certificate_next_to_expire{subject=CN=authority}")).isEqualTo(3);
+                        .map(use ->
+                                metrics.sum("rowlock_certificate_expiry_timestamp_seconds{listener_name=" + use + "}"))
+                        .containsOnly((double)
+                                expiring.certificate().getNotAfter().toInstant().getEpochSecond());
+                assertThat(metrics.sum("rowlock_certificate_next_to_expire{subject=CN=authority}"))
+                        .isEqualTo(3);
                 assertThat(node.run("doctor", "-b", node.bootstrap()).out().replaceAll("\\s+", " "))
                         .contains("the certificate CN=authority of listener secure expires at");
             }

@@ -1,7 +1,7 @@
 package io.rowlock.node.config.files;
 
-import io.rowlock.sql.DatabaseTls;
 import io.rowlock.node.config.NodeSettings;
+import io.rowlock.sql.DatabaseTls;
 import io.rowlock.store.database.PasswordFilePlugin;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,6 +1,5 @@
 package io.rowlock.node.config.files;
 
-import io.rowlock.sql.DatabaseTls;
 import io.quarkus.runtime.configuration.ConfigUtils;
 import io.rowlock.node.config.ConfigFailures;
 import io.rowlock.node.config.NodeKeys;
@@ -10,6 +9,7 @@ import io.rowlock.ports.RealDisk;
 import io.rowlock.ports.settings.InvalidConfigException;
 import io.rowlock.ports.settings.ProcessText;
 import io.rowlock.ports.settings.SettingText;
+import io.rowlock.sql.DatabaseTls;
 import io.smallrye.config.ConfigValidationException;
 import io.smallrye.config.ConfigValue;
 import io.smallrye.config.PropertiesLocationConfigSourceFactory;
@@ -62,7 +62,8 @@ public final class NodeConfigReader {
                 Installation.ofProcess(),
                 argumentNames);
         FileOverlays.publish(files.overlays());
-        System.setProperty(DatabaseTls.ENFORCED, Boolean.toString(result.settings().encryptsClients()));
+        System.setProperty(
+                DatabaseTls.ENFORCED, Boolean.toString(result.settings().encryptsClients()));
         return result;
     }
 

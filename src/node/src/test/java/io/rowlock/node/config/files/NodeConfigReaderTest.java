@@ -356,11 +356,14 @@ class NodeConfigReaderTest {
 
     @Test
     void tlsForClientsEncryptsThePeerListenerUnlessItsProtocolIsSet() {
-        assertThat(peerProtocol(read("rowlock.listeners.client.protocol", "SASL_PLAINTEXT"))).isEqualTo("PLAINTEXT");
+        assertThat(peerProtocol(read("rowlock.listeners.client.protocol", "SASL_PLAINTEXT")))
+                .isEqualTo("PLAINTEXT");
         file.put("rowlock.listeners.secure.port", "9095");
-        assertThat(peerProtocol(read("rowlock.listeners.secure.protocol", "SASL_SSL"))).isEqualTo(Endpoint.SELF_SIGNED_SSL);
+        assertThat(peerProtocol(read("rowlock.listeners.secure.protocol", "SASL_SSL")))
+                .isEqualTo(Endpoint.SELF_SIGNED_SSL);
         for (String explicit : List.of("PLAINTEXT", "SSL")) {
-            assertThat(peerProtocol(read("rowlock.listeners.peer.protocol", explicit))).isEqualTo(explicit);
+            assertThat(peerProtocol(read("rowlock.listeners.peer.protocol", explicit)))
+                    .isEqualTo(explicit);
         }
         file.remove("rowlock.listeners.peer.protocol");
         environment.put("ROWLOCK_LISTENERS_PEER_PROTOCOL", "PLAINTEXT");

@@ -1,6 +1,5 @@
 package io.rowlock.broker.security.peer;
 
-import java.security.cert.Certificate;
 import io.rowlock.broker.cluster.feature.Feature;
 import io.rowlock.broker.cluster.feature.NodeFeatures;
 import io.rowlock.broker.cluster.image.MetadataImage;
@@ -16,6 +15,7 @@ import io.rowlock.protocol.ApiKey;
 import io.rowlock.protocol.message.SaslAuthenticateRequest;
 import io.rowlock.protocol.message.SaslAuthenticateResponse;
 import java.net.InetSocketAddress;
+import java.security.cert.Certificate;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -61,7 +61,9 @@ public final class PeerAuthenticator {
     public void onChange(MetadataImage previous, MetadataImage next, MetadataDelta delta) {
         requiresEncryption();
         if (!delta.nodes().isEmpty()
-                || !previous.entries().get(ClusterSecrets.STORED).equals(next.entries().get(ClusterSecrets.STORED))) {
+                || !previous.entries()
+                        .get(ClusterSecrets.STORED)
+                        .equals(next.entries().get(ClusterSecrets.STORED))) {
             outgoing.closeOutdated(next);
         }
     }

@@ -1,12 +1,12 @@
 package io.rowlock.broker.security.peer;
 
-import org.jspecify.annotations.Nullable;
-import java.security.cert.Certificate;
 import io.rowlock.broker.cluster.security.ClusterSecret;
 import io.rowlock.ports.SecureBytes;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
+import java.security.cert.Certificate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One mutual challenge. Its 4 tokens travel in 2 SaslAuthenticate exchanges:
@@ -48,7 +48,8 @@ final class PeerChallenge {
 
     /** @param certificate the listener's, as this side sees it. Null unless the client's hello {@link #isBound} */
     PeerChallenge(ClusterSecret secret, byte[] clientHello, byte[] serverHello, @Nullable Certificate certificate) {
-        this.listenerKey = certificate == null ? new byte[0] : certificate.getPublicKey().getEncoded();
+        this.listenerKey =
+                certificate == null ? new byte[0] : certificate.getPublicKey().getEncoded();
         this.secret = secret;
         this.clientHello = clientHello;
         this.serverHello = serverHello;
@@ -80,7 +81,8 @@ final class PeerChallenge {
         return secret.sign(ByteBuffer.allocate(label.length + 2 * HELLO_BYTES + listenerKey.length)
                 .put(label)
                 .put(clientHello)
-                .put(serverHello).put(listenerKey)
+                .put(serverHello)
+                .put(listenerKey)
                 .array());
     }
 

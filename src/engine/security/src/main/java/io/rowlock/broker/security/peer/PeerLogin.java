@@ -1,8 +1,8 @@
 package io.rowlock.broker.security.peer;
 
-import java.security.cert.Certificate;
 import io.rowlock.broker.cluster.security.ClusterSecret;
 import io.rowlock.broker.security.peer.PeerChallenge.Side;
+import java.security.cert.Certificate;
 import org.jspecify.annotations.Nullable;
 
 /** The listener's side of a {@link PeerChallenge}. Not thread-safe. */

@@ -25,7 +25,10 @@ import org.jspecify.annotations.Nullable;
  * @param unverified accepts any certificate, which the challenge then authenticates
  */
 public record RegisteredProtocolNetwork(
-        PeerNetwork plaintext, @Nullable PeerNetwork verified, @Nullable PeerNetwork unverified, Supplier<MetadataImage> image)
+        PeerNetwork plaintext,
+        @Nullable PeerNetwork verified,
+        @Nullable PeerNetwork unverified,
+        Supplier<MetadataImage> image)
         implements PeerNetwork {
 
     @Override
