@@ -21,7 +21,7 @@ class UnnamedMetricsTest {
         assertThat(NodeMetrics.all().stream()
                         .flatMap(metric -> metric.labels().stream())
                         .filter(label -> !UnnamedMetrics.LABELS.contains(label)))
-                .containsOnly("topic", "group", "consumer", "source", "link");
+                .containsOnly("topic", "group", "consumer", "source", "link", "subject");
     }
 
     @ParameterizedTest

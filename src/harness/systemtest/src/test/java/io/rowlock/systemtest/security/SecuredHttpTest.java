@@ -81,6 +81,7 @@ class SecuredHttpTest {
                     "QUARKUS_TLS_HTTP_KEY_STORE_PEM_NODE_KEY", pem.key().toString());
             process.setEnvironment("QUARKUS_TLS_HTTP_RELOAD_PERIOD", "1m");
             process.setEnvironment("ROWLOCK_HTTP_MAX_BODY_SIZE", "1K");
+            process.setEnvironment("ROWLOCK_HTTP_METRICS_LOGIN", "false");
             node.start();
             String topic = node.grantedTopic();
 
@@ -89,6 +90,7 @@ class SecuredHttpTest {
             new NodeHttp(process).assertWell();
             assertThat(new NodeHttp(process).metrics())
                     .contains("rowlock_logins_total{mechanism=\"PLAIN\",result=\"failure\",} 1.0");
+            assertThat(new NodeHttp(process).metrics()).contains("rowlock_metrics_names_hidden 0.0");
             Wait.await("the audit lines")
                     .untilAsserted(() -> assertThat(node.auditLog())
                             .contains(
