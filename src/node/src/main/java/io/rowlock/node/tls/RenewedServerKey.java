@@ -14,10 +14,10 @@ final class RenewedServerKey extends X509ExtendedKeyManager {
 
     private static final String ALIAS = "key";
 
-    private final Supplier<@Nullable TlsMaterial> current;
-
     /** A handshake reads the alias, the key and the chain in one thread. A renewal in between must not give it half of each pair. */
-    private final ThreadLocal<@Nullable TlsMaterial> chosen = new ThreadLocal<>();
+    private static final ThreadLocal<@Nullable TlsMaterial> CHOSEN = new ThreadLocal<>();
+
+    private final Supplier<@Nullable TlsMaterial> current;
 
     /** @param current supplies null until the key is loaded */
     RenewedServerKey(Supplier<@Nullable TlsMaterial> current) {
@@ -27,19 +27,19 @@ final class RenewedServerKey extends X509ExtendedKeyManager {
     @Override
     public @Nullable String chooseEngineServerAlias(String keyType, Principal[] issuers, SSLEngine engine) {
         TlsMaterial material = current.get();
-        chosen.set(material);
+        CHOSEN.set(material);
         return material != null && material.key().getAlgorithm().equals(keyType) ? ALIAS : null;
     }
 
     @Override
     public @Nullable PrivateKey getPrivateKey(String alias) {
-        TlsMaterial material = chosen.get();
+        TlsMaterial material = CHOSEN.get();
         return material == null ? null : material.key();
     }
 
     @Override
     public X509Certificate @Nullable [] getCertificateChain(String alias) {
-        TlsMaterial material = chosen.get();
+        TlsMaterial material = CHOSEN.get();
         return material == null ? null : material.chain().toArray(X509Certificate[]::new);
     }
 
