@@ -27,7 +27,8 @@ final class DrillDirectory implements AutoCloseable {
     /** Takes a directory that is new, empty, or that of an earlier drill. */
     static DrillDirectory open(Path root) throws IOException {
         Disk disk = new RealDisk();
-        disk.createDirectories(root);
+        // The embedded PostgreSQL may run as another user, who must pass through it. All that it contains is private.
+        RealDisk.shared().createDirectories(root);
         List<String> names = disk.list(root);
         if (!names.isEmpty() && !names.contains(LOCK)) {
             throw CommandException.usage(root + " is not empty: give --drill a new directory.");
@@ -41,6 +42,7 @@ final class DrillDirectory implements AutoCloseable {
         }
         DrillDirectory directory = new DrillDirectory(root, lock);
         directory.empty();
+        disk.createPrivate(directory.log().toPath());
         return directory;
     }
 

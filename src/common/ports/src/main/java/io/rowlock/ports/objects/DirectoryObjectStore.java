@@ -69,7 +69,7 @@ public final class DirectoryObjectStore implements ObjectStore {
                 used = true;
             }
             Path uploads = Files.createDirectories(root.resolve(UPLOADS));
-            deleteAbandoned(uploads);
+            tidyUp(uploads);
             Path temporary = Files.createTempFile(uploads, "", ".tmp");
             try {
                 write(temporary, parts);
@@ -112,13 +112,14 @@ public final class DirectoryObjectStore implements ObjectStore {
         }
     }
 
-    /** Deletes what writers left when they crashed. */
-    private void deleteAbandoned(Path uploads) throws IOException {
+    /** Once an hour, deletes what writers left when they crashed, and keeps other users from listing the objects. */
+    private void tidyUp(Path uploads) throws IOException {
         long now = System.currentTimeMillis();
         long due = nextSweepMillis.get();
         if (now < due || !nextSweepMillis.compareAndSet(due, now + ABANDONED_AFTER_MILLIS)) {
             return;
         }
+        disk.makePrivate(root, name -> false);
         for (String name : disk.list(uploads)) {
             Path file = uploads.resolve(name);
             // The time is 0 if the writer has moved the file in the meantime.

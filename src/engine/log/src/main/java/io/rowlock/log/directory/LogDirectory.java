@@ -44,7 +44,7 @@ public final class LogDirectory implements AutoCloseable {
 
     private static final String LOCK = ".lock";
     private static final Pattern NAMED_ENTRY = Pattern.compile(
-            "(journal|.*-checkpoint|bucket-(manifest|cache|damage)|metadata-seen|skipped-segments|scrub-position)(\\.tmp)?");
+            "(journal|.*-checkpoint|bucket-(manifest|cache|damage)|metadata-seen|partition-inventory|skipped-segments|scrub-position)(\\.tmp)?");
 
     private final LogEnvironment environment;
     private final Disk disk;
