@@ -163,7 +163,8 @@ class ApplyRightsTest extends OnAFreshNode {
                 .input(granted)
                 .typing("y")
                 .beforeAnswering(() -> apply(user("dave", allowing("orders", "Read"))));
-        assertThat(outdated.start("apply -f -").expect(1).err()).contains("have changed since the plan");
+        assertThat(outdated.start("apply -f - --owner=default").expect(1).err())
+                .contains("have changed since the plan");
         assertThat(run("acl list")).contains("dave").doesNotContain("carol");
     }
 
