@@ -1,5 +1,8 @@
 package io.rowlock.broker;
 
+import io.rowlock.protocol.acl.ResourceType;
+import io.rowlock.protocol.acl.AclOperation;
+import io.rowlock.broker.cluster.security.AuthorizationMode;
 import static io.rowlock.broker.ShareMember.acquired;
 import static io.rowlock.broker.ShareMember.only;
 import static io.rowlock.broker.ShareMember.with;
@@ -162,6 +165,33 @@ class ShareFetchTest {
 
     private void append(int records) throws IOException {
         append(records, System.currentTimeMillis());
+    }
+
+    private void enforceAcls(boolean enforced) {
+        var declared = Wait.result(cluster.store.updateEntries(entries -> {
+            AuthorizationMode.declare(entries, 99, enforced);
+            return true;
+        }));
+        cluster.node(1).awaitServed(declared.version());
+    }
+
+    @Test
+    void aWaitingFetchReceivesNoRecordThatFollowsARevocation() throws Exception {
+        cluster.allow("ANONYMOUS", AclOperation.WRITE, ResourceType.TOPIC, topic.name());
+        ShareMember member = member();
+        append(1);
+        assertThat(member.fetch()).isEqualTo("0-0x1");
+        var waiting = member.startFetch(request -> request);
+        try {
+            enforceAcls(true);
+            append(1);
+            assertThat(waiting.call().responses())
+                    .flatMap(each -> each.partitions())
+                    .allMatch(partition -> partition.acquiredRecords().isEmpty());
+        } finally {
+            enforceAcls(false);
+        }
+        assertThat(member().fetch()).isEqualTo("1-1x1");
     }
 
     @ParameterizedTest

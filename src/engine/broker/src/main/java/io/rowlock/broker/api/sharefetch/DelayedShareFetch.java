@@ -171,6 +171,11 @@ final class DelayedShareFetch implements ShareFetcher {
     private void takeTurns() {
         while (!reading && !aborted && !turns.isEmpty() && recordsLeft > 0) {
             SharePartition partition = turns.remove();
+            if (!requests.mayStillRead(context, member, idOf(partition).topicId())) {
+                // The client's next request receives the error.
+                aborted = true;
+                break;
+            }
             ShareRead read = partition.plan((int) recordsLeft);
             if (read == null) {
                 partition.pass(this);

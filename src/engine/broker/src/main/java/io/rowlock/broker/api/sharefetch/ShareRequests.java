@@ -68,6 +68,12 @@ record ShareRequests(SharePartitions partitions, Supplier<MetadataImage> image) 
                 : ErrorCode.TOPIC_AUTHORIZATION_FAILED;
     }
 
+    /** An ACL may be removed while a fetch waits. */
+    boolean mayStillRead(RequestContext context, Member member, UUID topicId) {
+        return context.access().permits(AclOperation.READ, ResourceType.GROUP, member.groupId())
+                && checkTopic(context, topicId) != ErrorCode.TOPIC_AUTHORIZATION_FAILED;
+    }
+
     /** Applies the acknowledgements at once, and completes on any thread when each partition has its result. */
     CompletionStage<Map<PartitionId, AcknowledgeResult>> acknowledge(
             RequestContext context,
