@@ -246,14 +246,15 @@ class GatewayTest {
         cluster.setPassword("eve", "right");
         BrokerInProcess node = cluster.node(2);
         CallerLogins logins = node.gateway().logins();
-        Principal eve = Wait.result(logins.withPassword("eve", "right", null));
+        Principal eve = Wait.result(logins.withPassword("eve", "right", null)).principal();
 
         node.logins().hold();
-        List<CompletableFuture<Principal>> wrong = IntStream.range(0, 2 * CallerLogins.CHECKS_MAX)
+        List<CompletableFuture<CallerLogins.Accepted>> wrong = IntStream.range(0, 2 * CallerLogins.CHECKS_MAX)
                 .mapToObj(
                         i -> logins.withPassword("eve", "wrong-" + i / 2, null).toCompletableFuture())
                 .toList();
-        assertThat(logins.withPassword("eve", "right", null)).isCompletedWithValue(eve);
+        assertThat(logins.withPassword("eve", "right", null).thenApply(CallerLogins.Accepted::principal))
+                .isCompletedWithValue(eve);
         assertThatThrownBy(() -> Wait.result(logins.withPassword("eve", "one too many", null)))
                 .hasCauseInstanceOf(RejectedExecutionException.class);
         try (LoggedWarnings audit = new LoggedWarnings(AuditLog.CATEGORY)) {

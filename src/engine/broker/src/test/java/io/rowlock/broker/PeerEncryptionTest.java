@@ -234,7 +234,7 @@ class PeerEncryptionTest {
         SelfSignedKey own = SelfSignedKey.generate("CN=node");
         SslContext context =
                 SslContextBuilder.forServer(own.key(), own.certificate()).build();
-        ServerTls tls = new ServerTls(() -> context, ClientAuth.NONE, LIMIT, selfSigned);
+        ServerTls tls = new ServerTls(() -> context, ClientAuth.NONE, LIMIT, selfSigned, () -> null);
         return broker.openPeerListener(0, new ListenerSecurity(SecurityProtocol.SSL, List.of(), tls));
     }
 

@@ -62,7 +62,11 @@ final class ListenerCertificate {
 
     ServerTls server() {
         return new ServerTls(
-                () -> loaded.server(), settings.clientAuth(), files.config().handshakeTimeout());
+                () -> loaded.server(),
+                settings.clientAuth(),
+                files.config().handshakeTimeout(),
+                false,
+                () -> loaded.material().trust());
     }
 
     TlsMaterial material() {

@@ -36,7 +36,7 @@ final class SelfSignedTls {
         LOG.log(
                 System.Logger.Level.INFO,
                 "Listener peer uses a key of its own, with TLS from " + contexts.describe(material));
-        return new ServerTls(() -> context, ClientAuth.NONE, ServerTls.DEFAULT_HANDSHAKE_TIMEOUT, true);
+        return new ServerTls(() -> context, ClientAuth.NONE, ServerTls.DEFAULT_HANDSHAKE_TIMEOUT, true, () -> null);
     }
 
     ClientTls client() {

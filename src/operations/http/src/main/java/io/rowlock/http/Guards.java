@@ -81,6 +81,10 @@ final class Guards {
      */
     void takeSlots(RoutingContext context, HttpFeature feature) {
         if (!feature.isPublic()) {
+            // The body may have taken a minute to arrive.
+            if (!Callers.credential(context).isValid()) {
+                throw Callers.loginEnded();
+            }
             slots.take(context, Callers.of(context).principal());
         }
     }

@@ -23,6 +23,8 @@ record HttpLogins(SourcePolicy sources) {
 
     /** Completes on the request's event loop. Fails with an {@link HttpProblem} if the request is not admitted. */
     Future<Principal> identify(RoutingContext context, RequestSource source, BrokerGateway gateway) {
+        // A login replaces this credential.
+        Callers.setCredential(context, gateway::admitsAnonymous);
         if (!gateway.isSecured()) {
             String rejection = sources.checkAnonymous(source);
             return rejection == null ? Future.succeededFuture(Principal.ANONYMOUS) : failure(403, rejection);
@@ -33,7 +35,9 @@ record HttpLogins(SourcePolicy sources) {
         }
         Cookie session = context.request().getCookie(SESSION_COOKIE);
         Principal user = session == null ? null : gateway.logins().withSession(session.getValue());
-        if (user != null) {
+        if (session != null && user != null) {
+            String token = session.getValue();
+            Callers.setCredential(context, () -> gateway.logins().withSession(token) != null);
             return Future.succeededFuture(user);
         }
         if (!gateway.admitsAnonymous()) {
@@ -50,7 +54,7 @@ record HttpLogins(SourcePolicy sources) {
         String[] parts = header.strip().split(" +", 2);
         if (parts.length == 2 && parts[0].equalsIgnoreCase("Bearer")) {
             return logins.acceptsBearerTokens()
-                    ? outcome(context, logins.withBearerToken(parts[1], source.client()))
+                    ? principal(context, logins.withBearerToken(parts[1], source.client()))
                     : failure(
                             401,
                             "This node accepts no bearer tokens. Use Basic authentication, or add OAUTHBEARER to"
@@ -59,8 +63,15 @@ record HttpLogins(SourcePolicy sources) {
         String[] credentials =
                 parts.length == 2 && parts[0].equalsIgnoreCase("Basic") ? decodeBasic(parts[1]) : new String[0];
         return credentials.length == 2
-                ? outcome(context, logins.withPassword(credentials[0], credentials[1], source.client()))
+                ? principal(context, logins.withPassword(credentials[0], credentials[1], source.client()))
                 : failure(401, "The Authorization header must be Basic with username:password in Base64, or Bearer.");
+    }
+
+    private static Future<Principal> principal(RoutingContext context, CompletionStage<CallerLogins.Accepted> login) {
+        return outcome(context, login).map(accepted -> {
+            Callers.setCredential(context, accepted.credential());
+            return accepted.principal();
+        });
     }
 
     private static String[] decodeBasic(String encoded) {

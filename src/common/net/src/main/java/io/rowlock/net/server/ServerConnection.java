@@ -356,7 +356,8 @@ public final class ServerConnection extends ChannelInboundHandlerAdapter {
         return received;
     }
 
-    int inFlight() {
+    /** Counts the requests that have no response yet. */
+    public int inFlight() {
         return inFlight.size();
     }
 

@@ -18,14 +18,20 @@ import org.jspecify.annotations.Nullable;
  * @param clientAuth whether clients are asked for a certificate
  * @param handshakeTimeout a connection is closed if its handshake takes longer
  * @param optional whether a client may also connect without TLS. The connection's handler then decides what it serves
+ * @param trust supplies what {@code context} currently verifies clients with, so that open connections can be verified again
  */
 public record ServerTls(
-        Supplier<SslContext> context, ClientAuth clientAuth, Duration handshakeTimeout, boolean optional) {
+        Supplier<SslContext> context,
+        ClientAuth clientAuth,
+        Duration handshakeTimeout,
+        boolean optional,
+        Supplier<@Nullable TrustManagerFactory> trust) {
 
     public static final Duration DEFAULT_HANDSHAKE_TIMEOUT = Duration.ofSeconds(10);
 
+    /** For a listener that verifies its clients only in the handshake. */
     public ServerTls(Supplier<SslContext> context, ClientAuth clientAuth, Duration handshakeTimeout) {
-        this(context, clientAuth, handshakeTimeout, false);
+        this(context, clientAuth, handshakeTimeout, false, () -> null);
     }
 
     /**
@@ -43,6 +49,6 @@ public record ServerTls(
                 .sslProvider(SslProvider.JDK)
                 .trustManager(trust)
                 .build();
-        return new ServerTls(() -> context, clientAuth, DEFAULT_HANDSHAKE_TIMEOUT);
+        return new ServerTls(() -> context, clientAuth, DEFAULT_HANDSHAKE_TIMEOUT, false, () -> trust);
     }
 }

@@ -37,8 +37,6 @@ record RiskySettings(MetadataImage image, BrokerSettings settings, Predicate<Str
         }
         if (!AuthorizationMode.isEnforced(image)) {
             risks.add("No listener authenticates, so every client has full access. Secure the cluster.");
-        } else if (settings.sasl().maxSessionMillis() == 0) {
-            risks.add("The open connections of a deleted user keep working. Set connections.max.reauth.ms.");
         }
         if (!settings.hasBucket()) {
             risks.add("The cluster has no backup in a bucket. Set rowlock.object-storage.url.");

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.rowlock.broker.cluster.image.EntryEditor;
 import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.security.Credential;
 import io.rowlock.broker.security.Principal;
 import io.rowlock.broker.security.SaslMechanism;
 import io.rowlock.broker.security.sasl.Authenticator;
@@ -44,16 +45,22 @@ public final class CallerLogins {
     /** A logout is kept this long after its session expires, for nodes whose clocks are behind. */
     private static final Duration CLOCK_SKEW_MAX = Duration.ofHours(1);
 
+    /** A successful login. A stream checks its credential again before each event. */
+    public record Accepted(Principal principal, Credential credential) {}
+
     /** A running or successful check. Requests with the same credentials share it. */
     private record Check(CompletableFuture<LoginStep> step, long startedAtNanos) {
         boolean isUsable(long nowNanos) {
             if (!step.isDone()) {
                 return true;
             }
-            long ageMillis = TimeUnit.NANOSECONDS.toMillis(nowNanos - startedAtNanos);
             return !step.isCompletedExceptionally()
                     && step.join() instanceof LoginStep.Success success
-                    && ageMillis < Math.min(CACHE_TIME.toMillis(), success.validForMillis());
+                    && ageMillis(nowNanos) < Math.min(CACHE_TIME.toMillis(), success.validForMillis());
+        }
+
+        long ageMillis(long nowNanos) {
+            return TimeUnit.NANOSECONDS.toMillis(nowNanos - startedAtNanos);
         }
     }
 
@@ -81,7 +88,7 @@ public final class CallerLogins {
     }
 
     /** Checks a password against the user's SCRAM credentials. */
-    public CompletionStage<Principal> withPassword(String user, String password, @Nullable InetSocketAddress client) {
+    public CompletionStage<Accepted> withPassword(String user, String password, @Nullable InetSocketAddress client) {
         String stored = ScramUsers.in(image.get()).fingerprint(user);
         return logIn(SaslMechanism.PLAIN, "\0" + user + "\0" + password, stored, client);
     }
@@ -92,7 +99,7 @@ public final class CallerLogins {
     }
 
     /** Checks a token. Call it only if {@link #acceptsBearerTokens}. */
-    public CompletionStage<Principal> withBearerToken(String token, @Nullable InetSocketAddress client) {
+    public CompletionStage<Accepted> withBearerToken(String token, @Nullable InetSocketAddress client) {
         return logIn(SaslMechanism.OAUTHBEARER, "n,,\u0001auth=Bearer " + token + "\u0001\u0001", "", client);
     }
 
@@ -102,7 +109,7 @@ public final class CallerLogins {
         // If the password changes during the check, the token is bound to the old one.
         MetadataImage before = image.get();
         return withPassword(user, password, client)
-                .thenApply(principal -> SessionTokens.issue(before, user, clock.wallMillis() + lifetime.toMillis()));
+                .thenApply(accepted -> SessionTokens.issue(before, user, clock.wallMillis() + lifetime.toMillis()));
     }
 
     /**
@@ -149,11 +156,12 @@ public final class CallerLogins {
         return metadata.apply(entries -> EndedSessions.add(entries, session, nowMillis - CLOCK_SKEW_MAX.toMillis()));
     }
 
-    private CompletionStage<Principal> logIn(
+    private CompletionStage<Accepted> logIn(
             SaslMechanism mechanism, String message, String stored, @Nullable InetSocketAddress client) {
         long receivedAtNanos = clock.monotonicNanos();
         String key = SessionTokens.sign(image.get(), "login cache", stored + "\0" + message);
-        return check(key, mechanism, message)
+        Check check = check(key, mechanism, message);
+        return check.step()
                 .whenComplete((step, failure) -> {
                     if (failure != null) {
                         String reason = "the login could not be checked: " + failure.getMessage();
@@ -161,19 +169,28 @@ public final class CallerLogins {
                     }
                 })
                 .thenCompose(step -> step instanceof LoginStep.Success success
-                        ? CompletableFuture.completedFuture(success.principal())
+                        ? CompletableFuture.completedFuture(accepted(check, success))
                         : reject(mechanism, (LoginStep.Failure) step, client, receivedAtNanos));
     }
 
-    private synchronized CompletionStage<LoginStep> check(String key, SaslMechanism mechanism, String message) {
+    private Accepted accepted(Check check, LoginStep.Success success) {
+        return new Accepted(
+                success.principal(),
+                () -> success.credential().isValid()
+                        && check.ageMillis(clock.monotonicNanos()) < success.validForMillis());
+    }
+
+    private synchronized Check check(String key, SaslMechanism mechanism, String message) {
         long now = clock.monotonicNanos();
         Check known = checks.get(key);
         if (known != null && known.isUsable(now)) {
-            return known.step();
+            return known;
         }
         if (!checkSlots.tryAcquire()) {
-            return CompletableFuture.failedFuture(
-                    new RejectedExecutionException("too many logins are already waiting"));
+            return new Check(
+                    CompletableFuture.failedFuture(
+                            new RejectedExecutionException("too many logins are already waiting")),
+                    now);
         }
         CompletableFuture<LoginStep> step = authenticator
                 .start(mechanism, false)
@@ -188,17 +205,18 @@ public final class CallerLogins {
         if (checks.size() >= CACHE_SIZE) {
             checks.values().removeIf(check -> !check.isUsable(now));
         }
+        Check started = new Check(step, now);
         if (checks.size() < CACHE_SIZE) {
-            checks.put(key, new Check(step, now));
+            checks.put(key, started);
         }
-        return step;
+        return started;
     }
 
     /** The delay starts at the request's arrival, so it hides how long the check took. */
-    private CompletionStage<Principal> reject(
+    private CompletionStage<Accepted> reject(
             SaslMechanism mechanism, LoginStep.Failure failure, @Nullable InetSocketAddress client, long sinceNanos) {
         authenticator.failed(LISTENER, client, mechanism, failure.user(), failure.reason());
-        CompletableFuture<Principal> rejected = new CompletableFuture<>();
+        CompletableFuture<Accepted> rejected = new CompletableFuture<>();
         scheduler.schedule(
                 authenticator.settings().failureDelay().minusNanos(clock.monotonicNanos() - sinceNanos),
                 () -> rejected.completeExceptionally(new LoginFailedException(failure.message())));

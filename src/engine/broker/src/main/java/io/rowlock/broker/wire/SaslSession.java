@@ -45,6 +45,9 @@ final class SaslSession {
 
     private static final Duration MIN_REAUTHENTICATION_INTERVAL = Duration.ofSeconds(1);
 
+    /** Covers the usual fetch that a client sends just before its token expires. */
+    private static final Duration EXPIRY_GRACE = Duration.ofSeconds(5);
+
     private enum State {
         NEW,
         LOGGING_IN,
@@ -57,6 +60,7 @@ final class SaslSession {
     private final ServerConnection connection;
     private final Authenticator authenticator;
     private final SaslSettings settings;
+    private final CredentialMonitor monitor;
     private State state = State.NEW;
     /** The deadline of the first login, and then the end of the session. */
     private Scheduler.@Nullable Timer timer;
@@ -73,6 +77,10 @@ final class SaslSession {
         this.connection = connection;
         this.authenticator = authenticator;
         this.settings = authenticator.settings();
+        this.monitor = new CredentialMonitor(
+                connection,
+                reason -> authenticator.accessEnded(
+                        client.listener(), connection.remoteAddress(), client.principal(), reason));
         connection.limitFrames(Math.min(MAX_FRAME_BYTES, settings.maxReceiveBytes()));
         this.timer = connection.scheduler().schedule(settings.timeout(), this::timedOut);
     }
@@ -222,6 +230,7 @@ final class SaslSession {
         authenticator.succeeded(Objects.requireNonNull(mechanism));
         connection.limitFrames(Integer.MAX_VALUE);
         cancelTimer();
+        monitor(success);
         long limit = settings.maxSessionMillis();
         long lifetime = limit > 0 ? Math.min(limit, success.validForMillis()) : success.validForMillis();
         if (lifetime == Success.NO_EXPIRY) {
@@ -233,6 +242,23 @@ final class SaslSession {
             }
         });
         return lifetime;
+    }
+
+    private void monitor(Success success) {
+        if (mechanism == SaslMechanism.OAUTHBEARER) {
+            // An expired session admits no request. An idle connection stays open, because clients log in again only
+            // before their next one.
+            monitor.checkAfter(
+                    Duration.ofMillis(success.validForMillis()).plus(EXPIRY_GRACE),
+                    () -> connection.inFlight() == 0,
+                    "the token has expired");
+        } else {
+            monitor.monitor(
+                    success.credential(),
+                    success.delegated()
+                            ? "the delegation token has expired or was deleted"
+                            : "the password was changed or deleted");
+        }
     }
 
     private void respond(byte[] token, long lifetime, Exchange exchange, @Nullable ClientRequest request) {
@@ -275,6 +301,7 @@ final class SaslSession {
     void closed() {
         state = State.CLOSED;
         cancelTimer();
+        monitor.closed();
     }
 
     private void cancelTimer() {

@@ -18,10 +18,13 @@ import org.jspecify.annotations.Nullable;
  * SSL} listener does the former: with {@code SASL_SSL} the login decides. Confined to the connection's event loop.
  */
 final class TlsAuthentication implements RequestHandler {
+    private static final String UNTRUSTED = "the certificate has expired, was revoked, or is no longer trusted";
+
     private final ServerConnection connection;
     private final ClientConnection client;
     private final ListenerKind kind;
     private final AuditLog audit;
+    private final CredentialMonitor monitor;
     private boolean accepted;
 
     TlsAuthentication(ServerConnection connection, ClientConnection client, ListenerKind kind, AuditLog audit) {
@@ -29,6 +32,9 @@ final class TlsAuthentication implements RequestHandler {
         this.client = client;
         this.kind = kind;
         this.audit = audit;
+        this.monitor = new CredentialMonitor(
+                connection,
+                reason -> audit.accessEnded(client.listener(), connection.remoteAddress(), client.principal(), reason));
     }
 
     @Override
@@ -37,6 +43,11 @@ final class TlsAuthentication implements RequestHandler {
         ServerTls tls = Objects.requireNonNull(client.security().tls());
         if (name == null && tls.clientAuth() == ClientAuth.REQUIRE) {
             audit(null, "the session has no client certificate");
+            connection.close();
+            return;
+        }
+        if (name != null && kind == ListenerKind.CLIENT && !monitorCertificate(session, tls)) {
+            audit(name, UNTRUSTED);
             connection.close();
             return;
         }
@@ -58,6 +69,17 @@ final class TlsAuthentication implements RequestHandler {
     @Override
     public void handshakeSkipped() {
         accept();
+    }
+
+    /** Returns whether the certificate is valid now. The handshake does not check that if it resumes an earlier session. */
+    private boolean monitorCertificate(SSLSession session, ServerTls tls) {
+        try {
+            ClientCertificate certificate = new ClientCertificate(session.getPeerCertificates(), tls.trust());
+            monitor.monitor(certificate, UNTRUSTED);
+            return certificate.isValid();
+        } catch (SSLPeerUnverifiedException noCertificate) {
+            return false;
+        }
     }
 
     private void accept() {
@@ -93,6 +115,7 @@ final class TlsAuthentication implements RequestHandler {
 
     @Override
     public void closed() {
+        monitor.closed();
         client.closed();
     }
 }

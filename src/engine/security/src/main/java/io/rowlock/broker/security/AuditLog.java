@@ -39,6 +39,14 @@ public final class AuditLog {
                         + quote(mechanism) + " user=" + quote(user == null ? "" : user) + " reason=" + quote(reason));
     }
 
+    /** Records that the node has closed a connection, because its credential is no longer valid. */
+    public void accessEnded(String listener, @Nullable InetSocketAddress client, Principal principal, String reason) {
+        loginFailures.log(
+                System.Logger.Level.WARNING,
+                () -> "event=access-ended listener=" + listener + " client=" + host(client) + " principal="
+                        + quote(principal.toString()) + " reason=" + quote(reason));
+    }
+
     /** @param resource such as {@code Topic:orders} */
     public void denied(
             Principal principal, @Nullable InetSocketAddress client, String api, String operation, String resource) {

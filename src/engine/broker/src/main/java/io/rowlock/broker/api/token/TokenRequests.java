@@ -131,7 +131,7 @@ public final class TokenRequests {
                 (error, message) -> Result.rejected(error));
     }
 
-    /** A connection outlasts the deletion of its user. A token from it would log in for days. */
+    /** A connection outlasts the deletion of its user by seconds. A token from it would log in for days. */
     private static Function<EntryEditor, Result> unlessDeleted(String user, Function<EntryEditor, Result> rule) {
         return entries -> entries.get(ScramUsers.KIND).credentials(user).isEmpty()
                 ? Result.rejected(ErrorCode.DELEGATION_TOKEN_REQUEST_NOT_ALLOWED)

@@ -33,7 +33,9 @@ import io.rowlock.protocol.message.RenewDelegationTokenResponse;
 import io.rowlock.protocol.sasl.ScramAlgorithm;
 import io.rowlock.testkit.tier.SafetyTier;
 import io.rowlock.testkit.wait.Wait;
+import java.io.EOFException;
 import java.io.IOException;
+import java.net.SocketException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Base64;
@@ -297,9 +299,13 @@ class DelegationTokenApisTest {
             Stream.of(ScramAlgorithm.values()).forEach(algorithm -> changes.delete("alice", algorithm.code()));
             broker.update(changes::applyTo);
 
-            var created = (CreateDelegationTokenResponse)
-                    connection.call(ApiKey.CREATE_DELEGATION_TOKEN, 3, new CreateDelegationTokenRequest());
-            assertThat(created.errorCode()).isEqualTo(DELEGATION_TOKEN_REQUEST_NOT_ALLOWED.code());
+            try {
+                var created = (CreateDelegationTokenResponse)
+                        connection.call(ApiKey.CREATE_DELEGATION_TOKEN, 3, new CreateDelegationTokenRequest());
+                assertThat(created.errorCode()).isEqualTo(DELEGATION_TOKEN_REQUEST_NOT_ALLOWED.code());
+            } catch (EOFException | SocketException closedFirst) {
+                assertThat(connection.isServed()).isFalse();
+            }
         }
         assertThat(visibleTo("admin")).isEmpty();
     }

@@ -5,6 +5,7 @@ import io.rowlock.broker.config.security.SaslSettings;
 import io.rowlock.broker.metrics.BrokerMetrics;
 import io.rowlock.broker.metrics.MetricSink;
 import io.rowlock.broker.security.AuditLog;
+import io.rowlock.broker.security.Principal;
 import io.rowlock.broker.security.SaslMechanism;
 import io.rowlock.broker.security.peer.PeerAuthenticator;
 import io.rowlock.ports.Clock;
@@ -128,6 +129,10 @@ public final class Authenticator {
         String name = mechanism == null ? NO_MECHANISM : mechanism.mechanismName();
         counter(name, "failure").increment();
         audit.loginFailed(listener, client, name, user, reason);
+    }
+
+    public void accessEnded(String listener, @Nullable InetSocketAddress client, Principal principal, String reason) {
+        audit.accessEnded(listener, client, principal, reason);
     }
 
     private LongAdder counter(String mechanism, String result) {

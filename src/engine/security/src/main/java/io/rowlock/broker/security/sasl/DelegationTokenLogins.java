@@ -110,7 +110,8 @@ public final class DelegationTokenLogins {
                         Principal.user(token.owner()),
                         ScramLogin.serverFinal(credential, authMessage),
                         Math.min(token.expiryMillis() - now, SESSION_MAX.toMillis()),
-                        true);
+                        true,
+                        () -> valid(id, clock.wallMillis()) != null);
     }
 
     private @Nullable DelegationToken valid(String id, long nowMillis) {

@@ -1,6 +1,7 @@
 package io.rowlock.broker.security.sasl;
 
 import io.rowlock.broker.config.security.SaslSettings;
+import io.rowlock.broker.security.Credential;
 import io.rowlock.broker.security.Principal;
 import io.rowlock.broker.security.sasl.LoginStep.Failure;
 import io.rowlock.ports.Clock;
@@ -154,7 +155,11 @@ final class JwtValidator {
             return Failure.of(subject, "the token has expired");
         }
         return new LoginStep.Success(
-                Principal.user(subject), new byte[0], remaining > 0 ? remaining : remaining + skew);
+                Principal.user(subject),
+                new byte[0],
+                remaining > 0 ? remaining : remaining + skew,
+                false,
+                Credential.IRREVOCABLE);
     }
 
     /** A provider can sign these with the same key and audience. Keycloak names their kind in the claim {@code typ}. */

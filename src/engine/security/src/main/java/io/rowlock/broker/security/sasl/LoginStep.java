@@ -1,6 +1,9 @@
 package io.rowlock.broker.security.sasl;
 
+import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.security.Credential;
 import io.rowlock.broker.security.Principal;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The outcome of one SASL token. */
@@ -14,11 +17,20 @@ public sealed interface LoginStep {
      * @param validForMillis the remaining lifetime of the credential, or {@link #NO_EXPIRY}
      * @param delegated whether the credential is a delegation token
      */
-    record Success(Principal principal, byte[] token, long validForMillis, boolean delegated) implements LoginStep {
+    record Success(Principal principal, byte[] token, long validForMillis, boolean delegated, Credential credential)
+            implements LoginStep {
+
         public static final long NO_EXPIRY = Long.MAX_VALUE;
 
-        public Success(Principal principal, byte[] token, long validForMillis) {
-            this(principal, token, validForMillis, false);
+        /** For a login with the stored password {@code matched}, which lasts until that is changed or deleted. */
+        static Success withPassword(String user, ScramCredential matched, byte[] token, Supplier<MetadataImage> image) {
+            return new Success(
+                    Principal.user(user),
+                    token,
+                    NO_EXPIRY,
+                    false,
+                    () -> matched.isSameAs(
+                            ScramUsers.in(image.get()).credentials(user).get(matched.algorithm())));
         }
     }
 

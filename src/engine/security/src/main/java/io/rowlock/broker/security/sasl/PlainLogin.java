@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.rowlock.broker.cluster.image.MetadataImage;
-import io.rowlock.broker.security.Principal;
 import io.rowlock.broker.security.sasl.LoginStep.Failure;
 import io.rowlock.broker.security.sasl.LoginStep.Success;
 import io.rowlock.protocol.sasl.ScramAlgorithm;
@@ -30,8 +29,9 @@ record PlainLogin(Supplier<MetadataImage> image, LoginPool pool) implements Logi
     private LoginStep verify(String user, byte[] password) {
         MetadataImage current = image.get();
         for (ScramAlgorithm algorithm : ScramAlgorithm.values()) {
-            if (ScramUsers.credentialOrDecoy(current, user, algorithm).matchesPassword(password)) {
-                return new Success(Principal.user(user), new byte[0], Success.NO_EXPIRY);
+            ScramCredential credential = ScramUsers.credentialOrDecoy(current, user, algorithm);
+            if (credential.matchesPassword(password)) {
+                return Success.withPassword(user, credential, new byte[0], image);
             }
         }
         return Failure.invalidCredentials(user, ScramUsers.in(current).names().contains(user));

@@ -65,6 +65,10 @@ public final class ScramCredential {
         return layout(algorithm).encode(this);
     }
 
+    ScramAlgorithm algorithm() {
+        return algorithm;
+    }
+
     public int iterations() {
         return iterations;
     }
@@ -78,6 +82,11 @@ public final class ScramCredential {
                 && iterations == other.iterations
                 && Arrays.equals(salt, other.salt)
                 && MessageDigest.isEqual(storedKey, other.storedKey);
+    }
+
+    public boolean matchesSaltedPassword(byte[] salted) {
+        return salted.length == algorithm.hashBytes()
+                && isSameAs(ofSaltedPassword(algorithm, iterations, salt, salted));
     }
 
     /** Takes milliseconds, so it must not run on an event loop. */

@@ -3,7 +3,6 @@ package io.rowlock.broker.security.sasl;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.rowlock.broker.cluster.image.MetadataImage;
-import io.rowlock.broker.security.Principal;
 import io.rowlock.broker.security.sasl.LoginStep.Challenge;
 import io.rowlock.broker.security.sasl.LoginStep.Failure;
 import io.rowlock.broker.security.sasl.LoginStep.Success;
@@ -119,7 +118,7 @@ final class ScramLogin implements Login {
             return Failure.invalidCredentials(
                     user, ScramUsers.in(current).credentials(user).containsKey(algorithm));
         }
-        return new Success(Principal.user(user), serverFinal(credential, authMessage), Success.NO_EXPIRY);
+        return Success.withPassword(user, credential, serverFinal(credential, authMessage), image);
     }
 
     static byte[] serverFinal(ScramCredential credential, byte[] authMessage) {

@@ -1,5 +1,6 @@
 package io.rowlock.http.api.request;
 
+import io.rowlock.http.Callers;
 import io.rowlock.http.HttpProblem;
 import io.rowlock.http.ResponseBodies;
 import io.vertx.core.Future;
@@ -128,7 +129,10 @@ public final class EventStreams {
             } else if (call.isThrottled()) {
                 stepLater();
             } else {
-                workers.run(this::produce).otherwise(this::problem).onSuccess(this::send);
+                workers.run(this::produce)
+                        .map(this::requireLogin)
+                        .otherwise(this::problem)
+                        .onSuccess(this::send);
             }
         }
 
@@ -146,6 +150,14 @@ public final class EventStreams {
                 }
                 append(events, type, id, data);
             }));
+        }
+
+        /** Follows the step, so that the client receives nothing that was read after its credential had ended. */
+        private Step requireLogin(Step step) {
+            if (!Callers.credential(context).isValid()) {
+                throw Callers.loginEnded();
+            }
+            return step;
         }
 
         private Step problem(Throwable failure) {
