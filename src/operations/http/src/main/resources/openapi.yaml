@@ -1118,6 +1118,7 @@ paths:
       operationId: createAcls
       tags: [ACLs]
       summary: Create ACLs
+      description: Values are trimmed. If an ACL cannot match any request, none is created.
       requestBody:
         required: true
         content:
@@ -1554,7 +1555,7 @@ components:
           enum: [critical, warning]
         kind:
           type: string
-          enum: [node-down, node-unreachable, lease-lost, roll-call, commits-failing, requests-failing, task-failing, conflicting-settings, disk-full, disk-filling, slow-disk, node-demoted, node-restarting, super-users-only, offline-partitions, offline-replicas, under-min-isr, under-replicated-partitions, long-transaction, too-many-producers, compaction-failing, damaged-replica, unrepairable-records, scrub-overdue, deletion-delayed, consumer-stalled, consumer-near-retention, consumer-overtaken, consumer-beyond-end, unknown-retention-consumer, dead-letters-failing, unhandled-dead-letters, database-login-failing, certificate-expiring, certificate-expired, connection-limit, sql-rights, outbox-failing, outbox-delayed, outbox-parked, sink-problem, sink-parked, inbox-full, inbox-stalled, inbox-keys-held, inbox-keys-waiting, link-problems, link-delayed, backup-problem, bucket-failing, topic-restore-failing, topic-awaits-restore, partition-downloading, dropping-records, data-loss, hidden-problems]
+          enum: [node-down, node-unreachable, lease-lost, roll-call, commits-failing, requests-failing, task-failing, conflicting-settings, disk-full, disk-filling, slow-disk, node-demoted, node-restarting, super-users-only, ineffective-acl, offline-partitions, offline-replicas, under-min-isr, under-replicated-partitions, long-transaction, too-many-producers, compaction-failing, damaged-replica, unrepairable-records, scrub-overdue, deletion-delayed, consumer-stalled, consumer-near-retention, consumer-overtaken, consumer-beyond-end, unknown-retention-consumer, dead-letters-failing, unhandled-dead-letters, database-login-failing, certificate-expiring, certificate-expired, connection-limit, sql-rights, outbox-failing, outbox-delayed, outbox-parked, sink-problem, sink-parked, inbox-full, inbox-stalled, inbox-keys-held, inbox-keys-waiting, link-problems, link-delayed, backup-problem, bucket-failing, topic-restore-failing, topic-awaits-restore, partition-downloading, dropping-records, data-loss, hidden-problems]
         message: {type: string}
         remedy: {description: What to do., type: string}
         node:

@@ -41,11 +41,11 @@ export function createAcls() {
       label: 'Create',
       async run(fields) {
         const { resourceType, resourceName = 'kafka-cluster', patternType, permission } = fields
-        const hasType = fields.principal.includes(':') && !fields.principal.startsWith('system:serviceaccount:')
-        const principal = hasType ? fields.principal : `User:${fields.principal}`
+        const typed = fields.principal.trim()
+        const principal = typed.includes(':') && !typed.startsWith('system:serviceaccount:') ? typed : `User:${typed}`
         const acls = OPERATIONS[resourceType]
           .filter(operation => fields[operation])
-          .map(operation => ({ principal, resourceType, resourceName, patternType, operation, permission, host: fields.host || '*' }))
+          .map(operation => ({ principal, resourceType, resourceName, patternType, operation, permission, host: fields.host.trim() || '*' }))
         if (!acls.length) throw new Error('Choose at least one operation.')
         await send('POST', api('/acls'), { acls })
         return `Created ${plural(acls.length, 'ACL')}.`

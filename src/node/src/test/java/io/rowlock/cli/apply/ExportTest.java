@@ -39,11 +39,11 @@ class ExportTest extends OnAFreshNode {
             run(
                     "acl create --operation read,describe --deny --prefixed",
                     "--principal=User:" + name,
-                    "--group=" + name);
+                    "--group=" + name.replace("*", "&"));
             run("quota set request_percentage=12.5", "--principal=" + name.replace("*", "**"));
             run("quota set producer_byte_rate=10000000000", "--client-id=" + name.replace("*", "**"), "--default=user");
         }
-        run("acl create --principal Group:ops --operation alter --cluster --host 10.0.0.0/8");
+        run("acl create --principal User:* --operation alter --cluster --host 10.0.0.0/8");
         run("acl create --principal bob --operation two-phase-commit,write --transactional-id *");
         run("quota set --ip ::1 connection_creation_rate=5");
         String export = run("export");

@@ -46,6 +46,11 @@ public enum ResourceType {
         return label + ":" + name;
     }
 
+    /** Whether a request can need the operation on a resource of this type. */
+    public boolean has(AclOperation operation) {
+        return (operations & operation.denied()) != 0;
+    }
+
     /** The operations that apply to this type, as a bit field. */
     public int operations() {
         return operations;

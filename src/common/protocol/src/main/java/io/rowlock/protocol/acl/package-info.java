@@ -1,4 +1,4 @@
-/** The codes of Kafka's ACLs. */
+/** The codes of Kafka's ACLs, and the values with which an ACL can match. */
 @NullMarked
 package io.rowlock.protocol.acl;
 

@@ -14,6 +14,7 @@ import io.rowlock.broker.config.BrokerSettings;
 import io.rowlock.broker.metrics.BrokerMetrics;
 import io.rowlock.broker.metrics.Metric;
 import io.rowlock.broker.metrics.MetricSink;
+import io.rowlock.broker.security.acl.AclSet;
 import io.rowlock.broker.stats.NodeStats;
 import io.rowlock.broker.transaction.TransactionCoordinator;
 import io.rowlock.protocol.acl.ResourceType;
@@ -56,6 +57,7 @@ public final class ClusterAlerts {
 
     private static final int NO_NODE = -1;
     private static final int ABSENCES_MAX = 10;
+    private static final int ACLS_MAX = 20;
 
     /** Any node may report these, and they are listed once. */
     private static final Set<AlertKind> CLUSTER_WIDE = Set.of(
@@ -90,6 +92,7 @@ public final class ClusterAlerts {
         image.nodes().forEach(node -> checkDemotion(node.id()));
         ConflictingSettings.ofAddresses(image).forEach(each -> add(AlertKind.CONFLICTING_SETTINGS, NO_NODE, each));
         checkPartitions();
+        checkAcls();
         for (Loss loss : Loss.in(image)) {
             if (isShown(loss)) {
                 add(
@@ -195,6 +198,18 @@ public final class ClusterAlerts {
                                     ? ""
                                     : " " + have(needing, "partition")
                                             + " too few other in-sync replicas, so it stays in the ISR."));
+        }
+    }
+
+    /** The right to list the problems is also the right to list the ACLs. */
+    private void checkAcls() {
+        List<String> acls = AclSet.in(image).ineffective();
+        acls.stream().limit(ACLS_MAX).forEach(acl -> add(AlertKind.INEFFECTIVE_ACL, NO_NODE, "The ACL " + acl));
+        if (acls.size() > ACLS_MAX) {
+            add(
+                    AlertKind.INEFFECTIVE_ACL,
+                    NO_NODE,
+                    "Further ACLs that have no effect: " + (acls.size() - ACLS_MAX) + ".");
         }
     }
 

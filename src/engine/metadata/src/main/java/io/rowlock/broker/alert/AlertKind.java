@@ -41,6 +41,9 @@ public enum AlertKind {
     SUPER_USERS_ONLY(
             Severity.CRITICAL,
             "Review the users and ACLs, and confirm them. See docs/security/secure-a-cluster.md#after-a-restore-of-postgresql."),
+    INEFFECTIVE_ACL(
+            Severity.WARNING,
+            "Create the ACL that was meant, and delete this one with rowlock acl delete. See docs/security/authorization.md#acls-that-cannot-match."),
     OFFLINE_PARTITIONS(Severity.CRITICAL, "See docs/manage/troubleshooting.md#a-partition-has-no-leader."),
     OFFLINE_REPLICAS(
             Severity.CRITICAL,

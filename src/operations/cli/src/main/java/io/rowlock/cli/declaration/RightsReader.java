@@ -127,14 +127,19 @@ final class RightsReader {
             Field host = rule.get("host");
             Field permission = rule.get("type");
             for (Field operation : operations(rule)) {
-                acls.add(new AclBinding(
+                AclBinding acl = new AclBinding(
                         type,
                         pattern.isMissing() ? PatternType.LITERAL : pattern.choice(Vocabulary.PATTERN_TYPES),
                         name,
                         principal,
                         host.isMissing() ? "*" : host.name(),
                         operation.choice(Vocabulary.OPERATIONS),
-                        permission.isMissing() ? Permission.ALLOW : permission.choice(Vocabulary.PERMISSIONS)));
+                        permission.isMissing() ? Permission.ALLOW : permission.choice(Vocabulary.PERMISSIONS));
+                String mismatch = acl.mismatch();
+                if (mismatch != null) {
+                    throw rule.error("has an ACL that cannot match. " + mismatch);
+                }
+                acls.add(acl);
             }
             if (acls.size() > ACLS_MAX) {
                 throw rule.error("exceeds the limit of " + ACLS_MAX + " ACLs. Use prefixes.");

@@ -30,6 +30,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -69,8 +70,14 @@ public final class ExportCommand extends ClientCommand implements Callable<Integ
                 resources.addAll(topics(session));
             }
             if (parts.contains(RIGHTS)) {
-                resources.addAll(RightsResources.of(
-                        Users.list(session).keySet(), acls(session), Quotas.list(session, List.of(), false)));
+                List<AclBinding> acls = acls(session);
+                acls.stream()
+                        .flatMap(acl -> Stream.ofNullable(acl.mismatch()))
+                        .distinct()
+                        .forEach(mismatch -> terminal.note(
+                                "The export has an ACL that cannot match, which rowlock apply rejects. " + mismatch));
+                resources.addAll(
+                        RightsResources.of(Users.list(session).keySet(), acls, Quotas.list(session, List.of(), false)));
             }
             if (parts.contains(SCHEMAS)) {
                 resources.addAll(schemas(session.connection()));

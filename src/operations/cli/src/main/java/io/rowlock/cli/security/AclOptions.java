@@ -4,6 +4,7 @@ import io.quarkus.runtime.annotations.RegisterForReflection;
 import io.rowlock.admin.AclBinding;
 import io.rowlock.admin.Acls;
 import io.rowlock.admin.CommandException;
+import io.rowlock.protocol.acl.AclMismatch;
 import io.rowlock.protocol.acl.AclOperation;
 import io.rowlock.protocol.acl.PatternType;
 import io.rowlock.protocol.acl.Permission;
@@ -74,7 +75,7 @@ final class AclOptions {
 
     private record Resource(ResourceType type, String name) {}
 
-    /** Returns an ACL for each resource and operation. */
+    /** Returns an ACL for each resource, and each of the operations that its type has. */
     List<AclBinding> acls() {
         if (principal == null || operations.isEmpty() || resources().isEmpty()) {
             throw CommandException.usage(
@@ -82,22 +83,33 @@ final class AclOptions {
         }
         List<AclBinding> acls = new ArrayList<>();
         for (Resource resource : resources()) {
-            for (AclOperation operation : operations()) {
+            for (AclOperation operation : operationsOn(resource.type())) {
                 acls.add(new AclBinding(
-                        resource.type(),
-                        prefixed && resource.type() != ResourceType.CLUSTER
-                                ? PatternType.PREFIXED
-                                : PatternType.LITERAL,
-                        resource.name(),
-                        qualified(principal),
-                        Objects.requireNonNullElse(host, "*"),
-                        operation,
-                        deny ? Permission.DENY : Permission.ALLOW));
+                                resource.type(),
+                                prefixed && resource.type() != ResourceType.CLUSTER
+                                        ? PatternType.PREFIXED
+                                        : PatternType.LITERAL,
+                                resource.name(),
+                                qualified(AclMismatch.trim(principal)),
+                                Objects.requireNonNullElse(host, "*"),
+                                operation,
+                                deny ? Permission.DENY : Permission.ALLOW)
+                        .fromTyped());
             }
         }
         return acls;
     }
 
+    /** Omits the operations that are meant for the other resources. Any other unsuitable one stays, and is rejected. */
+    private List<AclOperation> operationsOn(ResourceType type) {
+        List<AclOperation> own = operations().stream()
+                .filter(operation -> type.has(operation)
+                        || resources().stream().noneMatch(other -> other.type().has(operation)))
+                .toList();
+        return own.isEmpty() ? operations() : own;
+    }
+
+    /** Values are not trimmed, so that they can select a stored ACL with a space and leave its correction alone. */
     Predicate<AclBinding> filter() {
         List<Resource> resources = resources();
         List<AclOperation> selected = operations();

@@ -5,7 +5,9 @@ import static io.rowlock.broker.cluster.image.FieldType.TEXT;
 import io.rowlock.broker.cluster.image.EntryEditor;
 import io.rowlock.broker.cluster.image.FieldType;
 import io.rowlock.broker.cluster.image.Layout;
+import io.rowlock.protocol.acl.AclMismatch;
 import io.rowlock.protocol.acl.AclOperation;
+import io.rowlock.protocol.acl.AddressRange;
 import io.rowlock.protocol.acl.PatternType;
 import io.rowlock.protocol.acl.Permission;
 import io.rowlock.protocol.acl.ResourceType;
@@ -71,6 +73,12 @@ public record Acl(
             return "Host '" + host + "' is invalid. Write *, an IP address, or a range like 10.0.0.0/8.";
         }
         return null;
+    }
+
+    /** Returns why this ACL matches no request, or null. Kafka's API stores it all the same. */
+    @Nullable
+    String mismatch() {
+        return AclMismatch.of(resourceType, patternType, resourceName, principal, host, operation);
     }
 
     /** Whether the pattern selects the resource of that name. */

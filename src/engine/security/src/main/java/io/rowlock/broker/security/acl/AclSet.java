@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** One version of the cluster's ACLs, indexed by resource and principal. Immutable. */
@@ -58,6 +59,9 @@ public final class AclSet {
     private final Map<Acl, List<String>> linksByAcl;
     private final Map<ResourceType, Index> byType = new EnumMap<>(ResourceType.class);
 
+    /** Cached, because each scrape of the metrics counts the problems. */
+    private volatile @Nullable List<String> ineffective;
+
     AclSet(List<Acl> acls) {
         this(acls, Map.of());
     }
@@ -89,6 +93,24 @@ public final class AclSet {
     /** All ACLs, in no particular order. */
     public List<Acl> all() {
         return all;
+    }
+
+    /** Whether a link has copied the ACL, and so follows its source. */
+    public boolean isCopied(Acl acl) {
+        return linksByAcl.containsKey(acl);
+    }
+
+    /** Describes each ACL that cannot match, in alphabetical order. */
+    public List<String> ineffective() {
+        List<String> known = ineffective;
+        if (known == null) {
+            known = all.stream()
+                    .flatMap(acl -> Stream.ofNullable(acl.mismatch()).map(why -> acl + " has no effect. " + why))
+                    .sorted()
+                    .toList();
+            ineffective = known;
+        }
+        return known;
     }
 
     /** The links that copied each ACL. The ACLs that belong to this cluster are absent. */

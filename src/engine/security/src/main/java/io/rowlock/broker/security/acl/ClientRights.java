@@ -2,6 +2,7 @@ package io.rowlock.broker.security.acl;
 
 import io.rowlock.broker.security.Principal;
 import io.rowlock.protocol.acl.AclOperation;
+import io.rowlock.protocol.acl.AddressRange;
 import io.rowlock.protocol.acl.PatternType;
 import io.rowlock.protocol.acl.Permission;
 import io.rowlock.protocol.acl.ResourceType;

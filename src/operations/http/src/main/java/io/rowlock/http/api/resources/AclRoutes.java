@@ -81,8 +81,9 @@ public final class AclRoutes {
                 .parameters(PRINCIPAL, RESOURCE_TYPE)
                 .returnsPage(AclEntry.class, "by principal and resource", AclRoutes::list);
         api.post("/acls", "createAcls", "Create ACLs")
+                .description("Values are trimmed. If an ACL cannot match any request, none is created.")
                 .accepts(AclEntries.class)
-                .returnsNothing("The ACLs exist.", (call, body) -> Acls.create(call.session(), bindings(body)));
+                .returnsNothing("The ACLs exist.", (call, body) -> Acls.create(call.session(), newAcls(body)));
         api.post("/acls/delete", "deleteAcls", "Delete exactly the given ACLs")
                 .accepts(AclEntries.class)
                 .returns(
@@ -114,11 +115,17 @@ public final class AclRoutes {
     }
 
     private static List<AclBinding> bindings(AclEntries body) {
-        return body.acls().stream().map(AclRoutes::binding).toList();
+        return body.acls().stream().map(acl -> storable(binding(acl))).toList();
+    }
+
+    private static List<AclBinding> newAcls(AclEntries body) {
+        return body.acls().stream()
+                .map(acl -> storable(binding(acl).fromTyped()))
+                .toList();
     }
 
     /** Validates the ACL here, so that a request with an invalid one changes nothing. */
-    private static AclBinding binding(AclEntry acl) {
+    private static AclBinding storable(AclBinding acl) {
         String problem = new Acl(
                         acl.resourceType(),
                         acl.patternType(),
@@ -131,6 +138,10 @@ public final class AclRoutes {
         if (problem != null) {
             throw AdminErrors.failure(ErrorCode.INVALID_REQUEST, problem);
         }
+        return acl;
+    }
+
+    private static AclBinding binding(AclEntry acl) {
         return new AclBinding(
                 acl.resourceType(),
                 acl.patternType(),

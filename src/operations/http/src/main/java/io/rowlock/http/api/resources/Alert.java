@@ -24,6 +24,7 @@ record Alert(
                     "node-demoted",
                     "node-restarting",
                     "super-users-only",
+                    "ineffective-acl",
                     "offline-partitions",
                     "offline-replicas",
                     "under-min-isr",

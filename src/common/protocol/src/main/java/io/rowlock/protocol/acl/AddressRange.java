@@ -1,4 +1,4 @@
-package io.rowlock.broker.security.acl;
+package io.rowlock.protocol.acl;
 
 import io.netty.util.NetUtil;
 import java.net.InetAddress;
@@ -6,7 +6,9 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /** One IP address, or a range in CIDR notation. Never resolves a name. */
-final class AddressRange {
+public final class AddressRange {
+
+    private static final byte[] IPV4_MAPPED = {0, 0, 0, 0, 0, 0, 0, 0, 0, 0, -1, -1};
 
     private final byte[] network;
     private final int prefixBits;
@@ -17,7 +19,7 @@ final class AddressRange {
     }
 
     /** Returns null if the text is neither an address nor a range. */
-    static @Nullable AddressRange parse(String text) {
+    public static @Nullable AddressRange parse(String text) {
         int slash = text.indexOf('/');
         byte[] network = NetUtil.createByteArrayFromIpAddressString(slash < 0 ? text : text.substring(0, slash));
         if (network == null) {
@@ -33,7 +35,16 @@ final class AddressRange {
                 : null;
     }
 
-    boolean contains(InetAddress client) {
+    /** Whether no client has such an address: it is 0.0.0.0 or ::, or is an IPv4 address in the form of IPv6, which Java converts. */
+    boolean isUnused() {
+        boolean unspecified =
+                prefixBits == network.length * Byte.SIZE && Arrays.equals(network, new byte[network.length]);
+        int length = IPV4_MAPPED.length;
+        return unspecified
+                || (prefixBits >= length * Byte.SIZE && Arrays.equals(network, 0, length, IPV4_MAPPED, 0, length));
+    }
+
+    public boolean contains(InetAddress client) {
         byte[] address = client.getAddress();
         if (address.length != network.length) {
             return false;
