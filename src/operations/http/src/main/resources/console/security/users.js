@@ -47,8 +47,9 @@ function createUser() {
     action: {
       label: 'Create',
       async run(fields) {
-        await send('POST', api('/users'), { name: fields.name, password: passwordOf(fields) })
-        return `Created user ${fields.name}.`
+        const name = fields.name.trim()
+        await send('POST', api('/users'), { name, password: passwordOf(fields) })
+        return `Created user ${name}.`
       },
     },
   })
@@ -58,7 +59,7 @@ function createUser() {
 function changePassword(name) {
   openDialog({
     title: `Change the password of ${name}`,
-    body: () => [passwordFields(), html`<p class="muted">Clients that use the old password cannot connect again.</p>`],
+    body: () => [passwordFields(), html`<p class="muted">Clients and sessions that use the old password are disconnected.</p>`],
     action: {
       label: 'Change password',
       async run(fields) {
@@ -73,7 +74,7 @@ function changePassword(name) {
 function deleteUser(name) {
   confirmAction({
     title: `Delete user ${name}?`,
-    consequence: html`<p>The user can no longer log in. Its ACLs remain, and apply to a new user of the same name.</p>`,
+    consequence: html`<p>The user is disconnected, and can no longer log in. Its ACLs and quotas remain. To use the name again, first delete them or grant them again.</p>`,
     label: 'Delete user',
     async run() {
       await send('DELETE', api(path`/users/${name}`))

@@ -124,7 +124,7 @@ public final class NodeKeys {
             "rowlock.security.admin.username",
             "",
             TEXT,
-            "The first administrator: a super user that is created, if missing, with credentials for both SCRAM mechanisms.");
+            "The first administrator: a super user with both SCRAM mechanisms. It is created if it is missing, unless it was deleted.");
     public static final NodeKey<String> ADMIN_PASSWORD = new NodeKey<>(
             "rowlock.security.admin.password",
             "",

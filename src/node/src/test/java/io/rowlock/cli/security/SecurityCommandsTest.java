@@ -7,11 +7,17 @@ import io.rowlock.broker.BrokerInProcess;
 import io.rowlock.broker.cluster.memory.InMemoryMetadataStore;
 import io.rowlock.broker.security.ListenerSecurity;
 import io.rowlock.broker.security.SecurityProtocol;
+import io.rowlock.broker.security.acl.Acl;
+import io.rowlock.broker.security.acl.AclRules;
 import io.rowlock.broker.security.sasl.SaslBroker;
 import io.rowlock.cli.CommandRun;
 import io.rowlock.net.tls.ServerTls;
 import io.rowlock.ports.SystemClock;
 import io.rowlock.ports.SystemRandom;
+import io.rowlock.protocol.acl.AclOperation;
+import io.rowlock.protocol.acl.PatternType;
+import io.rowlock.protocol.acl.Permission;
+import io.rowlock.protocol.acl.ResourceType;
 import io.rowlock.testkit.TestCertificate;
 import io.rowlock.testkit.tier.SafetyTier;
 import jakarta.json.JsonObject;
@@ -19,6 +25,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -93,6 +100,130 @@ class SecurityCommandsTest {
                             .expect(2)
                             .err())
                     .contains("ROWLOCK_CLI_PASSWORD");
+        }
+    }
+
+    private static String rejected(CommandRun run, int exitCode, String command, String... more) {
+        return run.start(command, more).expect(exitCode).err();
+    }
+
+    @Test
+    void theSamePasswordIsNoChange() throws Exception {
+        try (SaslBroker broker = start()) {
+            long version = broker.metadataVersion();
+            assertThat(as(broker, "admin")
+                            .input(SaslBroker.password("bob"))
+                            .run("user set-password bob")
+                            .out())
+                    .contains("already has this password");
+            assertThat(broker.metadataVersion()).isEqualTo(version);
+        }
+    }
+
+    @Test
+    void aNewUserInheritsRightsOnlyByChoice() throws Exception {
+        try (SaslBroker broker = start()) {
+            Supplier<CommandRun> admin = () -> as(broker, "admin").input("secret");
+            admin.get().run("acl create --principal bob -o read --topic orders");
+            admin.get().run("acl create --principal bob -o all --topic secrets --deny");
+            admin.get().run("quota set --principal bob producer_byte_rate=1GB");
+            admin.get().run("user delete bob --yes");
+            assertThat(rejected(admin.get(), 1, "user create bob")).contains("would inherit 2 ACLs or quotas");
+
+            assertThat(admin.get().run("user create bob --keep-rights").err()).contains("Kept 1 ACL and 1 quota");
+            assertThat(admin.get().run("acl list").out()).contains("orders");
+            admin.get().run("user delete bob --yes");
+            assertThat(admin.get().run("user create bob --reset-rights").err()).contains("Deleted 1 ACL and 1 quota");
+            assertThat(admin.get().run("acl list").out()).contains("secrets").doesNotContain("orders");
+
+            admin.get().run("user delete bob --yes");
+            admin.get().run("acl create --principal bob -o read --topic prices");
+            admin.get().run("user create bob");
+            assertThat(rejected(admin.get(), 2, "user create", "bob ")).contains("has a space");
+        }
+    }
+
+    @Test
+    void aDeclaredUserInheritsOnlyDeclaredRights() throws Exception {
+        String bob = """
+                apiVersion: kafka.strimzi.io/v1beta2
+                kind: KafkaUser
+                metadata: {name: bob}
+                spec:
+                  authentication: {type: scram-sha-512}
+                  authorization: {type: simple, acls: [{resource: {type: topic, name: orders}, operations: [Read]}]}
+                """;
+        Path secrets = Files.createDirectories(directory.resolve("secrets/bob")).getParent();
+        Files.writeString(directory.resolve("secrets/bob/password"), "secret");
+        String apply = "apply --yes -f - --secrets-dir";
+        try (SaslBroker broker = start()) {
+            as(broker, "admin").run("acl create --principal bob -o read --topic orders --topic prices");
+            as(broker, "admin").run("user delete bob --yes");
+            assertThat(rejected(as(broker, "admin").input(bob), 1, apply, String.valueOf(secrets)))
+                    .contains("would inherit 1 ACL");
+
+            as(broker, "admin").run("acl delete --topic prices --yes");
+            as(broker, "admin").input(bob).run(apply, String.valueOf(secrets));
+            assertThat(as(broker, "admin").run("user list").out()).contains("bob");
+        }
+    }
+
+    @Test
+    void theLastAdministratorCannotLockItselfOut() throws Exception {
+        String lockout = "without an administrator";
+        try (SaslBroker broker = start()) {
+            assertThat(rejected(as(broker, "admin"), 1, "user delete admin --yes"))
+                    .contains(lockout);
+            assertThat(as(broker, "admin").run("user list").out())
+                    .containsPattern("admin +SCRAM-SHA-256,SCRAM-SHA-512");
+
+            as(broker, "admin").run("acl create --principal bob -o all --cluster");
+            String rights = as(broker, "admin").run("export --only rights").out();
+            as(broker, "bob").input(rights).run("apply --yes --owner all -f -");
+            as(broker, "bob").run("user delete admin --yes");
+            for (String command : List.of(
+                    "user delete bob --yes",
+                    "acl delete --cluster --yes",
+                    "acl create --principal * -o alter --cluster --deny")) {
+                assertThat(rejected(as(broker, "bob"), 1, command)).contains(lockout);
+            }
+            String nothing = "{apiVersion: v1, kind: List, items: []}";
+            assertThat(rejected(as(broker, "bob").input(nothing), 1, "apply --yes --owner all -f -"))
+                    .contains(lockout);
+        }
+    }
+
+    @Test
+    void anAclThatCannotMatchIsRejectedButCanBeDeleted() throws Exception {
+        try (SaslBroker broker = start()) {
+            String deny = "acl create --deny -o read --principal ops ";
+            assertThat(rejected(as(broker, "admin"), 2, deny + "--topic ok --topic sec*"))
+                    .contains("'sec*'");
+            assertThat(rejected(as(broker, "admin"), 2, deny + "--topic * --prefixed"))
+                    .contains("no wildcard");
+            assertThat(rejected(as(broker, "admin"), 2, deny + "--topic a --host localhost"))
+                    .contains("'localhost'");
+            assertThat(rejected(as(broker, "admin"), 2, deny + "--topic a --cluster"))
+                    .contains("no operation READ");
+            as(broker, "admin").run("acl create -o read,write --topic a --group", " b", "--principal", "ops ");
+            String trimmed = """
+                    PRINCIPAL  PERMISSION  OPERATION  RESOURCE-TYPE  PATTERN  NAME  HOST
+                    User:ops   allow       read       topic          literal  a     *
+                    User:ops   allow       write      topic          literal  a     *
+                    User:ops   allow       read       group          literal  b     *
+                    """;
+            assertThat(as(broker, "admin").run("acl list").out()).isEqualTo(trimmed);
+
+            Acl stored = new Acl(
+                    ResourceType.TOPIC, PatternType.LITERAL, "a", "User:ops ", "*", AclOperation.READ, Permission.DENY);
+            broker.update(entries -> AclRules.create(entries, List.of(stored)));
+            CommandRun export = as(broker, "admin").run("export --only rights");
+            assertThat(export.err()).contains("cannot match", "'User:ops '");
+            assertThat(rejected(as(broker, "admin").input(export.out()), 2, "apply --yes -f -"))
+                    .contains("cannot match", "'User:ops '");
+
+            as(broker, "admin").run("acl delete --yes --principal", "ops ");
+            assertThat(as(broker, "admin").run("acl list").out()).isEqualTo(trimmed);
         }
     }
 

@@ -2,17 +2,26 @@ package io.rowlock.admin;
 
 import io.rowlock.ports.SecureBytes;
 import io.rowlock.protocol.ErrorCode;
+import io.rowlock.protocol.acl.AclMismatch;
 import io.rowlock.protocol.message.AlterUserScramCredentialsRequest;
 import io.rowlock.protocol.message.AlterUserScramCredentialsRequest.ScramCredentialDeletion;
 import io.rowlock.protocol.message.AlterUserScramCredentialsRequest.ScramCredentialUpsertion;
 import io.rowlock.protocol.message.AlterUserScramCredentialsResponse;
+import io.rowlock.protocol.message.DescribeScramSaltsRequest;
+import io.rowlock.protocol.message.DescribeScramSaltsRequest.SaltedPassword;
+import io.rowlock.protocol.message.DescribeScramSaltsResponse;
+import io.rowlock.protocol.message.DescribeScramSaltsResponse.ScramSalt;
 import io.rowlock.protocol.message.DescribeUserScramCredentialsRequest;
 import io.rowlock.protocol.message.DescribeUserScramCredentialsResponse;
 import io.rowlock.protocol.message.DescribeUserScramCredentialsResponse.DescribeUserScramCredentialsResult;
 import io.rowlock.protocol.sasl.ScramAlgorithm;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** Manages SCRAM credentials. */
 public final class Users {
@@ -22,32 +31,97 @@ public final class Users {
 
     private Users() {}
 
-    /** Sets both SCRAM mechanisms, so that no old password stays valid. A request may change a user only once. */
-    public static void setPassword(AdminSession session, String name, byte[] password) {
+    /**
+     * Sets both SCRAM mechanisms, so that no old password stays valid. A credential that already has the password stays as it is,
+     * because a new salt would disconnect its clients.
+     *
+     * @return whether anything was changed
+     */
+    public static boolean setPassword(AdminSession session, String name, byte[] password) {
+        Set<Byte> current = mechanismsWith(session, name, password);
+        List<ScramCredentialUpsertion> credentials = new ArrayList<>();
         for (ScramAlgorithm algorithm : ScramAlgorithm.values()) {
-            byte[] salt = SecureBytes.next(SALT_BYTES);
-            ScramCredentialUpsertion credential = new ScramCredentialUpsertion()
-                    .setName(name)
-                    .setMechanism(algorithm.code())
-                    .setIterations(ITERATIONS)
-                    .setSalt(salt)
-                    .setSaltedPassword(algorithm.saltedPassword(password, salt, ITERATIONS));
-            alter(session, name, new AlterUserScramCredentialsRequest().setUpsertions(List.of(credential)));
+            if (!current.contains(algorithm.code())) {
+                byte[] salt = SecureBytes.next(SALT_BYTES);
+                credentials.add(new ScramCredentialUpsertion()
+                        .setName(name)
+                        .setMechanism(algorithm.code())
+                        .setIterations(ITERATIONS)
+                        .setSalt(salt)
+                        .setSaltedPassword(algorithm.saltedPassword(password, salt, ITERATIONS)));
+            }
+        }
+        if (!credentials.isEmpty()) {
+            alter(session, name, credentials, part -> new AlterUserScramCredentialsRequest().setUpsertions(part));
+        }
+        return !credentials.isEmpty();
+    }
+
+    /** Returns the codes of the mechanisms that are known to have this password. */
+    private static Set<Byte> mechanismsWith(AdminSession session, String name, byte[] password) {
+        List<SaltedPassword> salted = salts(session, name, List.of()).stream()
+                .flatMap(stored -> ScramAlgorithm.ofCode(stored.mechanism()).stream()
+                        .map(algorithm -> new SaltedPassword()
+                                .setValue(algorithm.saltedPassword(password, stored.salt(), stored.iterations()))))
+                .toList();
+        return salted.isEmpty()
+                ? Set.of()
+                : salts(session, name, salted).stream()
+                        .filter(ScramSalt::matches)
+                        .map(ScramSalt::mechanism)
+                        .collect(Collectors.toSet());
+    }
+
+    private static List<ScramSalt> salts(AdminSession session, String name, List<SaltedPassword> compared) {
+        try {
+            return session.call(
+                    new DescribeScramSaltsRequest().setUsers(List.of(name)).setSaltedPasswords(compared),
+                    DescribeScramSaltsResponse.class,
+                    response -> {
+                        AdminErrors.check(response.errorCode(), response.errorMessage(), "change the user " + name);
+                        return response.salts();
+                    });
+        } catch (CommandException e) {
+            // Without an error code, the client has found that the broker does not serve the request, like Apache
+            // Kafka.
+            if (e.reason() == CommandException.Reason.FAILED && e.error() == null) {
+                return List.of();
+            }
+            throw e;
         }
     }
 
     public static void delete(AdminSession session, String name, List<ScramAlgorithm> mechanisms) {
-        mechanisms.forEach(algorithm -> alter(
-                session,
-                name,
-                new AlterUserScramCredentialsRequest()
-                        .setDeletions(List.of(
-                                new ScramCredentialDeletion().setName(name).setMechanism(algorithm.code())))));
+        List<ScramCredentialDeletion> deletions = mechanisms.stream()
+                .map(algorithm -> new ScramCredentialDeletion().setName(name).setMechanism(algorithm.code()))
+                .toList();
+        alter(session, name, deletions, part -> new AlterUserScramCredentialsRequest().setDeletions(part));
     }
 
+    /** Fails if a new user cannot have this name. */
     public static void requireAbsent(AdminSession session, String name) {
+        if (!AclMismatch.trim(name).equals(name)) {
+            throw CommandException.usage("The name '" + name
+                    + "' has a space at its start or end, so no ACL could name the user. Remove it.");
+        }
         if (list(session).containsKey(name)) {
             throw AdminErrors.failure(ErrorCode.DUPLICATE_RESOURCE, "The user " + name + " exists.");
+        }
+    }
+
+    /** Makes all changes or none. Only Apache Kafka needs a request for each. */
+    private static <T> void alter(
+            AdminSession session,
+            String name,
+            List<T> changes,
+            Function<List<T>, AlterUserScramCredentialsRequest> request) {
+        try {
+            alter(session, name, request.apply(changes));
+        } catch (CommandException e) {
+            if (e.error() != ErrorCode.DUPLICATE_RESOURCE) {
+                throw e;
+            }
+            changes.forEach(change -> alter(session, name, request.apply(List.of(change))));
         }
     }
 

@@ -1,6 +1,7 @@
 package io.rowlock.broker.assembly;
 
 import io.rowlock.broker.api.AuthorizationRule;
+import io.rowlock.broker.api.LockoutGuard;
 import io.rowlock.broker.api.MetadataUpdates;
 import io.rowlock.broker.api.acl.AclApis;
 import io.rowlock.broker.api.audit.ChangeAudit;
@@ -63,15 +64,17 @@ public final class SecurityAssembly implements FeatureAssembly {
     public void serve(ApiRegistry apis) {
         MetadataStore store = node.stores().metadata();
         MetadataUpdates updates = new MetadataUpdates(node::applied);
-        SaslApis.register(apis.table(), authenticator, node::image, store, updates);
-        AclApis.register(apis.table(), node::image, store, updates);
+        LockoutGuard guard = new LockoutGuard(node.authorizer(), node::image);
+        SaslApis.register(apis.table(), authenticator, node::image, store, updates, guard);
+        AclApis.register(apis.table(), node::image, store, updates, guard);
         QuotaApis.register(apis.table(), node::image, store, updates);
         DeclarationApis.register(
                 apis.table(),
                 () -> node.access().catchUp().thenApply(caughtUp -> node.image()),
                 node.threads().readers(),
                 store,
-                updates);
+                updates,
+                guard);
         apis.serveAudited(
                 ApiKey.ROTATE_CLUSTER_SECRET,
                 AuthorizationRule.cluster(

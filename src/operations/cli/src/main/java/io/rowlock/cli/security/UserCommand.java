@@ -4,8 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import io.rowlock.admin.CommandException;
+import io.rowlock.admin.UserRights;
 import io.rowlock.admin.Users;
 import io.rowlock.cli.session.ClientCommand;
+import io.rowlock.cli.terminal.Output;
 import io.rowlock.cli.terminal.Preview;
 import io.rowlock.cli.terminal.Row;
 import io.rowlock.cli.terminal.Terminal;
@@ -15,6 +17,7 @@ import java.util.Arrays;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code rowlock user}. */
@@ -44,10 +47,30 @@ public final class UserCommand extends ClientCommand {
     }
 
     @Command(description = {"Create a user.", PASSWORD_SOURCE})
-    int create(@Parameters(paramLabel = "NAME", description = "The user.") String name) {
+    int create(
+            @Parameters(paramLabel = "NAME", description = "The user.") String name,
+            @Option(names = "--keep-rights", description = "Keep the ACLs and quotas of a deleted user of this name.")
+                    boolean keepsRights,
+            @Option(names = "--reset-rights", description = "First delete all ALLOW ACLs and quotas of this name.")
+                    boolean resetsRights) {
         return run(session -> {
+            if (keepsRights && resetsRights) {
+                throw CommandException.usage("Pass either --keep-rights or --reset-rights.");
+            }
             Users.requireAbsent(session, name);
-            Users.setPassword(session, name, readPassword(name));
+            byte[] password = readPassword(name);
+            if (keepsRights || resetsRights) {
+                UserRights rights = UserRights.of(session, name);
+                if (keepsRights) {
+                    rights.grantAgain(session);
+                } else {
+                    rights.delete(session);
+                }
+                terminal.note((keepsRights ? "Kept " : "Deleted ")
+                        + Output.count(rights.acls().size(), "ACL") + " and "
+                        + Output.count(rights.quotas().size(), "quota") + " of " + name + ".");
+            }
+            Users.setPassword(session, name, password);
             output().done(new Row().with("user", name), "Created the user " + name + ".");
         });
     }
@@ -58,8 +81,12 @@ public final class UserCommand extends ClientCommand {
     int setPassword(@Parameters(paramLabel = "NAME", description = "The user.") String name) {
         return run(session -> {
             Users.mechanisms(session, name);
-            Users.setPassword(session, name, readPassword(name));
-            output().done(new Row().with("user", name), "Changed the password of " + name + ".");
+            boolean changed = Users.setPassword(session, name, readPassword(name));
+            output().done(
+                            new Row().with("user", name).with("changed", changed),
+                            changed
+                                    ? "Changed the password of " + name + "."
+                                    : "The user " + name + " already has this password.");
         });
     }
 
@@ -71,7 +98,9 @@ public final class UserCommand extends ClientCommand {
                 return;
             }
             Users.delete(session, name, mechanisms);
-            output().done(new Row().with("user", name), "Deleted the user " + name + ".");
+            output().done(
+                            new Row().with("user", name),
+                            "Deleted the user " + name + ". Any ACLs and quotas of that name stay.");
         });
     }
 

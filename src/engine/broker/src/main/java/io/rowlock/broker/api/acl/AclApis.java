@@ -3,6 +3,7 @@ package io.rowlock.broker.api.acl;
 import io.rowlock.broker.api.ApiTable;
 import io.rowlock.broker.api.AuthorizationRule;
 import io.rowlock.broker.api.ListenerKind;
+import io.rowlock.broker.api.LockoutGuard;
 import io.rowlock.broker.api.MetadataUpdates;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.store.MetadataStore;
@@ -16,7 +17,11 @@ public final class AclApis {
     private AclApis() {}
 
     public static void register(
-            ApiTable.Builder apis, Supplier<MetadataImage> image, MetadataStore store, MetadataUpdates updates) {
+            ApiTable.Builder apis,
+            Supplier<MetadataImage> image,
+            MetadataStore store,
+            MetadataUpdates updates,
+            LockoutGuard guard) {
         apis.serve(
                 ApiKey.DESCRIBE_ACLS,
                 AuthorizationRule.cluster(
@@ -29,14 +34,14 @@ public final class AclApis {
                 AuthorizationRule.cluster(
                         AclOperation.ALTER,
                         (request, error) -> CreateAclsHandler.failed(request, error, error.defaultMessage())),
-                new CreateAclsHandler(store, updates),
+                new CreateAclsHandler(store, updates, guard),
                 ListenerKind.CLIENT);
         apis.serve(
                 ApiKey.DELETE_ACLS,
                 AuthorizationRule.cluster(
                         AclOperation.ALTER,
                         (request, error) -> DeleteAclsHandler.failed(request, error, error.defaultMessage())),
-                new DeleteAclsHandler(store, updates),
+                new DeleteAclsHandler(store, updates, guard),
                 ListenerKind.CLIENT);
     }
 }

@@ -1,12 +1,17 @@
 package io.rowlock.broker.api.acl;
 
 import io.rowlock.broker.api.ApiHandler;
+import io.rowlock.broker.api.LockoutGuard;
 import io.rowlock.broker.api.MetadataUpdates;
 import io.rowlock.broker.api.RequestContext;
 import io.rowlock.broker.api.audit.ChangeAudit;
+import io.rowlock.broker.cluster.image.EntryEditor;
 import io.rowlock.broker.cluster.store.MetadataStore;
 import io.rowlock.broker.security.acl.Acl;
 import io.rowlock.broker.security.acl.AclRules;
+import io.rowlock.broker.security.acl.AclSet;
+import io.rowlock.broker.security.acl.Administrators;
+import io.rowlock.broker.security.sasl.ScramUsers;
 import io.rowlock.protocol.ApiKey;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.CreateAclsRequest;
@@ -26,10 +31,12 @@ final class CreateAclsHandler implements ApiHandler<CreateAclsRequest, CreateAcl
 
     private final MetadataStore store;
     private final MetadataUpdates updates;
+    private final LockoutGuard guard;
 
-    CreateAclsHandler(MetadataStore store, MetadataUpdates updates) {
+    CreateAclsHandler(MetadataStore store, MetadataUpdates updates, LockoutGuard guard) {
         this.store = store;
         this.updates = updates;
+        this.guard = guard;
     }
 
     @Override
@@ -53,11 +60,12 @@ final class CreateAclsHandler implements ApiHandler<CreateAclsRequest, CreateAcl
             reply.accept(new CreateAclsResponse().setResults(results));
             return;
         }
+        Administrators administrators = guard.forRequest(context);
         Consumer<String> audit = ChangeAudit.of(context, ApiKey.CREATE_ACLS);
         updates.respond(
                         context,
                         MetadataUpdates.DEFAULT_TIMEOUT,
-                        store.updateEntries(entries -> AclRules.create(entries, valid))
+                        store.updateEntries(entries -> create(entries, valid, administrators))
                                 .thenApply(committed -> {
                                     committed.result().acls().forEach(acl -> audit.accept("create ACL " + acl));
                                     return committed;
@@ -65,6 +73,13 @@ final class CreateAclsHandler implements ApiHandler<CreateAclsRequest, CreateAcl
                         stored -> response(results, stored.error(), stored.message()),
                         (error, message) -> response(results, error, message))
                 .thenAccept(reply);
+    }
+
+    private static AclRules.Result create(EntryEditor entries, List<Acl> acls, Administrators administrators) {
+        return administrators.remain(
+                        entries.get(ScramUsers.KIND).names(), entries.get(AclSet.STORED), acls, any -> false)
+                ? AclRules.create(entries, acls)
+                : AclRules.LOCKOUT;
     }
 
     /** Gives each valid ACL the transaction's outcome. */

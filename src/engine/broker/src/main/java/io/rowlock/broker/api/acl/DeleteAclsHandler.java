@@ -1,13 +1,18 @@
 package io.rowlock.broker.api.acl;
 
 import io.rowlock.broker.api.ApiHandler;
+import io.rowlock.broker.api.LockoutGuard;
 import io.rowlock.broker.api.MetadataUpdates;
 import io.rowlock.broker.api.RequestContext;
 import io.rowlock.broker.api.audit.ChangeAudit;
+import io.rowlock.broker.cluster.image.EntryEditor;
 import io.rowlock.broker.cluster.store.MetadataStore;
 import io.rowlock.broker.security.acl.Acl;
 import io.rowlock.broker.security.acl.AclFilter;
 import io.rowlock.broker.security.acl.AclRules;
+import io.rowlock.broker.security.acl.AclSet;
+import io.rowlock.broker.security.acl.Administrators;
+import io.rowlock.broker.security.sasl.ScramUsers;
 import io.rowlock.protocol.ApiKey;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.DeleteAclsRequest;
@@ -16,8 +21,10 @@ import io.rowlock.protocol.message.DeleteAclsResponse;
 import io.rowlock.protocol.message.DeleteAclsResponse.DeleteAclsFilterResult;
 import io.rowlock.protocol.message.DeleteAclsResponse.DeleteAclsMatchingAcl;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -29,10 +36,12 @@ final class DeleteAclsHandler implements ApiHandler<DeleteAclsRequest, DeleteAcl
 
     private final MetadataStore store;
     private final MetadataUpdates updates;
+    private final LockoutGuard guard;
 
-    DeleteAclsHandler(MetadataStore store, MetadataUpdates updates) {
+    DeleteAclsHandler(MetadataStore store, MetadataUpdates updates, LockoutGuard guard) {
         this.store = store;
         this.updates = updates;
+        this.guard = guard;
     }
 
     @Override
@@ -56,11 +65,12 @@ final class DeleteAclsHandler implements ApiHandler<DeleteAclsRequest, DeleteAcl
             reply.accept(new DeleteAclsResponse().setFilterResults(results));
             return;
         }
+        Administrators administrators = guard.forRequest(context);
         Consumer<String> audit = ChangeAudit.of(context, ApiKey.DELETE_ACLS);
         updates.respond(
                         context,
                         MetadataUpdates.DEFAULT_TIMEOUT,
-                        store.updateEntries(entries -> AclRules.delete(entries, valid))
+                        store.updateEntries(entries -> delete(entries, valid, administrators))
                                 .thenApply(committed -> {
                                     committed.result().stream()
                                             .flatMap(result -> result.acls().stream())
@@ -71,6 +81,15 @@ final class DeleteAclsHandler implements ApiHandler<DeleteAclsRequest, DeleteAcl
                         deleted -> response(results, deleted.iterator()::next),
                         (error, message) -> response(results, () -> AclRules.Result.failed(error, message)))
                 .thenAccept(reply);
+    }
+
+    private static List<AclRules.Result> delete(
+            EntryEditor entries, List<AclFilter> filters, Administrators administrators) {
+        Predicate<Acl> removed = acl -> filters.stream().anyMatch(filter -> filter.matches(acl));
+        return administrators.remain(
+                        entries.get(ScramUsers.KIND).names(), entries.get(AclSet.STORED), List.of(), removed)
+                ? AclRules.delete(entries, filters)
+                : Collections.nCopies(filters.size(), AclRules.LOCKOUT);
     }
 
     /** Gives each valid filter the next outcome. */

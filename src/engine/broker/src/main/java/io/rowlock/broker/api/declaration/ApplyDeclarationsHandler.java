@@ -1,12 +1,14 @@
 package io.rowlock.broker.api.declaration;
 
 import io.rowlock.broker.api.ApiHandler;
+import io.rowlock.broker.api.LockoutGuard;
 import io.rowlock.broker.api.MetadataUpdates;
 import io.rowlock.broker.api.RequestContext;
 import io.rowlock.broker.api.audit.ChangeAudit;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.store.Committed;
 import io.rowlock.broker.cluster.store.MetadataStore;
+import io.rowlock.broker.security.acl.Administrators;
 import io.rowlock.broker.security.declaration.DeclarationPlan;
 import io.rowlock.broker.security.declaration.Declared;
 import io.rowlock.broker.security.declaration.Owners;
@@ -25,7 +27,8 @@ record ApplyDeclarationsHandler(
         Supplier<CompletionStage<MetadataImage>> latest,
         Executor planners,
         MetadataStore store,
-        MetadataUpdates updates)
+        MetadataUpdates updates,
+        LockoutGuard guard)
         implements ApiHandler<ApplyDeclarationsRequest, ApplyDeclarationsResponse> {
 
     @Override
@@ -38,10 +41,12 @@ record ApplyDeclarationsHandler(
             reply.accept(failed(ErrorCode.INVALID_REQUEST, String.valueOf(e.getMessage())));
             return;
         }
+        Administrators administrators = guard.forRequest(context);
         Consumer<String> log = ChangeAudit.of(context, ApiKey.APPLY_DECLARATIONS);
         CompletionStage<Committed<DeclarationPlan>> outcome = request.validateOnly()
-                ? plan(declared)
-                : store.updateEntries(entries -> DeclarationPlan.apply(entries, declared, request.planChecksum()))
+                ? plan(declared, administrators)
+                : store.updateEntries(entries ->
+                                DeclarationPlan.apply(entries, declared, administrators, request.planChecksum()))
                         .whenComplete((done, failure) -> audit(log, declared, failure == null ? done.result() : null));
         updates.respond(
                         context,
@@ -52,10 +57,11 @@ record ApplyDeclarationsHandler(
                 .thenAccept(reply);
     }
 
-    private CompletionStage<Committed<DeclarationPlan>> plan(Declared declared) {
+    private CompletionStage<Committed<DeclarationPlan>> plan(Declared declared, Administrators administrators) {
         return latest.get()
                 .thenApplyAsync(
-                        image -> new Committed<>(DeclarationPlan.of(image.entries()::get, declared), image.version()),
+                        image -> new Committed<>(
+                                DeclarationPlan.of(image.entries()::get, declared, administrators), image.version()),
                         planners);
     }
 

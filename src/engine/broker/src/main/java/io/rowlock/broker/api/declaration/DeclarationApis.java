@@ -4,6 +4,7 @@ import io.rowlock.broker.api.ApiHandler;
 import io.rowlock.broker.api.ApiTable;
 import io.rowlock.broker.api.AuthorizationRule;
 import io.rowlock.broker.api.ListenerKind;
+import io.rowlock.broker.api.LockoutGuard;
 import io.rowlock.broker.api.MetadataUpdates;
 import io.rowlock.broker.api.RequestContext;
 import io.rowlock.broker.cluster.image.MetadataImage;
@@ -33,11 +34,12 @@ public final class DeclarationApis {
             Supplier<CompletionStage<MetadataImage>> latest,
             Executor planners,
             MetadataStore store,
-            MetadataUpdates updates) {
+            MetadataUpdates updates,
+            LockoutGuard guard) {
         apis.serve(
                 ApiKey.APPLY_DECLARATIONS,
                 DeclarationApis::authorize,
-                new ApplyDeclarationsHandler(latest, planners, store, updates),
+                new ApplyDeclarationsHandler(latest, planners, store, updates, guard),
                 ListenerKind.CLIENT);
         apis.serve(
                 ApiKey.DESCRIBE_SCRAM_SALTS,

@@ -10,6 +10,7 @@ import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.DescribeScramSaltsRequest;
 import io.rowlock.protocol.message.DescribeScramSaltsResponse;
 import io.rowlock.protocol.message.DescribeScramSaltsResponse.ScramSalt;
+import io.rowlock.protocol.sasl.ScramAlgorithm;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -42,7 +43,10 @@ record DescribeScramSaltsHandler(Supplier<CompletionStage<MetadataImage>> latest
                             .setUser(user)
                             .setMechanism(algorithm.code())
                             .setIterations(credential.iterations())
-                            .setSalt(credential.salt())));
+                            .setSalt(credential.salt())
+                            .setMatches(request.saltedPasswords().stream()
+                                    .limit(ScramAlgorithm.values().length)
+                                    .anyMatch(each -> credential.matchesSaltedPassword(each.value())))));
         }
         return salts;
     }

@@ -1,10 +1,13 @@
 package io.rowlock.broker.api.sasl;
 
 import io.rowlock.broker.api.ApiHandler;
+import io.rowlock.broker.api.LockoutGuard;
 import io.rowlock.broker.api.MetadataUpdates;
 import io.rowlock.broker.api.RequestContext;
+import io.rowlock.broker.cluster.image.EntryEditor;
 import io.rowlock.broker.cluster.store.MetadataStore;
 import io.rowlock.broker.security.AuditLog;
+import io.rowlock.broker.security.acl.Administrators;
 import io.rowlock.broker.security.sasl.ScramChanges;
 import io.rowlock.protocol.ApiKey;
 import io.rowlock.protocol.ErrorCode;
@@ -13,6 +16,7 @@ import io.rowlock.protocol.message.AlterUserScramCredentialsResponse;
 import io.rowlock.protocol.message.AlterUserScramCredentialsResponse.AlterUserScramCredentialsResult;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -22,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A salted password of the wrong length returns {@code UNACCEPTABLE_CREDENTIAL}, because no login could match it.
  * Kafka stores it.
  */
-record AlterUserScramCredentialsHandler(MetadataStore store, MetadataUpdates updates)
+record AlterUserScramCredentialsHandler(MetadataStore store, MetadataUpdates updates, LockoutGuard guard)
         implements ApiHandler<AlterUserScramCredentialsRequest, AlterUserScramCredentialsResponse> {
 
     private static final int MAX_CHANGES = 10_000;
@@ -41,10 +45,15 @@ record AlterUserScramCredentialsHandler(MetadataStore store, MetadataUpdates upd
         request.upsertions()
                 .forEach(one -> changes.upsert(
                         one.name(), one.mechanism(), one.iterations(), one.salt(), one.saltedPassword()));
+        Administrators administrators = guard.forRequest(context);
+        Function<EntryEditor, Map<String, ScramChanges.Result>> rule =
+                entries -> changes.lockOut(entries, administrators)
+                        ? changes.rejectAll(ErrorCode.POLICY_VIOLATION, Administrators.LOCKOUT)
+                        : changes.applyTo(entries, administrators);
         updates.respond(
                         context,
                         MetadataUpdates.DEFAULT_TIMEOUT,
-                        store.updateEntries(changes::applyTo).thenApply(done -> {
+                        store.updateEntries(rule).thenApply(done -> {
                             audit(context, changes, done.result());
                             return done;
                         }),

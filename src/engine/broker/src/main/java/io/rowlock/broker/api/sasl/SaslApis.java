@@ -4,6 +4,7 @@ import io.rowlock.broker.api.ApiHandler;
 import io.rowlock.broker.api.ApiTable;
 import io.rowlock.broker.api.AuthorizationRule;
 import io.rowlock.broker.api.ListenerKind;
+import io.rowlock.broker.api.LockoutGuard;
 import io.rowlock.broker.api.MetadataUpdates;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.store.MetadataStore;
@@ -33,7 +34,8 @@ public final class SaslApis {
             Authenticator authenticator,
             Supplier<MetadataImage> image,
             MetadataStore store,
-            MetadataUpdates updates) {
+            MetadataUpdates updates,
+            LockoutGuard guard) {
         short illegalState = ErrorCode.ILLEGAL_SASL_STATE.code();
         ApiHandler<SaslHandshakeRequest, SaslHandshakeResponse> handshake = (context, request, reply) -> {
             authenticator.failed(context.listener(), context.clientAddress(), null, null, NO_SASL);
@@ -53,7 +55,7 @@ public final class SaslApis {
         apis.serve(
                 ApiKey.ALTER_USER_SCRAM_CREDENTIALS,
                 AuthorizationRule.cluster(AclOperation.ALTER, AlterUserScramCredentialsHandler::denied),
-                new AlterUserScramCredentialsHandler(store, updates),
+                new AlterUserScramCredentialsHandler(store, updates, guard),
                 ListenerKind.CLIENT);
     }
 }

@@ -3,6 +3,7 @@ package io.rowlock.broker.security.acl;
 import io.rowlock.broker.cluster.feature.Feature;
 import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.image.EntryEditor;
+import io.rowlock.broker.security.OrphanedRights;
 import io.rowlock.protocol.ErrorCode;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -44,6 +45,8 @@ public final class AclRules {
             "ACLs need level 1 of the feature " + Feature.SECURITY.featureName()
                     + ". Upgrade all nodes, or raise the level with rowlock cluster features.");
 
+    public static final Result LOCKOUT = Result.failed(ErrorCode.POLICY_VIOLATION, Administrators.LOCKOUT);
+
     private AclRules() {}
 
     /**
@@ -60,10 +63,10 @@ public final class AclRules {
         if (stored.size() + added.size() > MAX_ACLS) {
             return tooMany(stored.size());
         }
-        entries.update(
-                AclSet.STORED,
-                acls.stream().distinct().collect(Collectors.toMap(Acl::key, acl -> List.of())),
-                Set.of());
+        Map<List<String>, List<String>> put =
+                acls.stream().distinct().collect(Collectors.toMap(Acl::key, acl -> List.of()));
+        entries.update(AclSet.STORED, put, Set.of());
+        OrphanedRights.resolve(entries, put.keySet());
         return Result.changed(List.copyOf(added));
     }
 
@@ -92,6 +95,7 @@ public final class AclRules {
             }
         }
         entries.update(AclSet.STORED, Map.of(), removed);
+        OrphanedRights.resolve(entries, removed);
         return results;
     }
 

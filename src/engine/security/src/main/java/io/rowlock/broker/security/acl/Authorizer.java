@@ -72,7 +72,7 @@ public final class Authorizer {
         return alwaysEnforced || AuthorizationMode.isEnforced(now) ? AclSet.in(now) : null;
     }
 
-    Settings settings() {
+    public Settings settings() {
         return settings;
     }
 

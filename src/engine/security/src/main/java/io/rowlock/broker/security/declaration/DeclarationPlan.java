@@ -10,9 +10,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.rowlock.broker.cluster.feature.Feature;
 import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.image.EntryEditor;
+import io.rowlock.broker.security.OrphanedRights;
 import io.rowlock.broker.security.acl.Acl;
 import io.rowlock.broker.security.acl.AclRules;
 import io.rowlock.broker.security.acl.AclSet;
+import io.rowlock.broker.security.acl.Administrators;
 import io.rowlock.broker.security.quota.ClientQuotas;
 import io.rowlock.broker.security.sasl.ScramChanges;
 import io.rowlock.broker.security.sasl.ScramUsers;
@@ -46,6 +48,14 @@ public final class DeclarationPlan {
 
     private final StoredEntries stored;
     private final Declared declared;
+    private final Administrators administrators;
+
+    /** The users that have a password after the changes. */
+    private final Set<String> users = new HashSet<>();
+
+    /** The keys of the ACLs and quotas that the plan grants or deletes. */
+    private final Set<List<String>> resolved = new HashSet<>();
+
     private final List<Change> changes = new ArrayList<>();
     private final List<Consumer<EntryEditor>> writes = new ArrayList<>();
     private boolean changesRevision;
@@ -54,18 +64,20 @@ public final class DeclarationPlan {
     /** A new user that has no credentials. It can be planned, so that a check needs no passwords. */
     private @Nullable String withoutPassword;
 
-    private DeclarationPlan(StoredEntries stored, Declared declared) {
+    private DeclarationPlan(StoredEntries stored, Declared declared, Administrators administrators) {
+        this.administrators = administrators;
         this.stored = stored;
         this.declared = declared;
     }
 
-    public static DeclarationPlan of(StoredEntries stored, Declared declared) {
-        DeclarationPlan plan = new DeclarationPlan(stored, declared);
+    public static DeclarationPlan of(StoredEntries stored, Declared declared, Administrators administrators) {
+        DeclarationPlan plan = new DeclarationPlan(stored, declared, administrators);
         plan.checkFeatures();
         plan.planRevision();
         plan.planUsers();
         plan.planAcls();
         plan.planQuotas();
+        plan.planPasswords();
         plan.planTombstones(plan.planNames(ObjectKind.TOPIC, declared.topics()));
         plan.planNames(ObjectKind.SUBJECT, declared.subjects());
         plan.changes.sort(Change.ORDER);
@@ -77,8 +89,9 @@ public final class DeclarationPlan {
      *
      * @param confirmed the {@link #checksum} of the changes that the user has seen
      */
-    public static DeclarationPlan apply(EntryEditor entries, Declared declared, long confirmed) {
-        DeclarationPlan plan = of(entries::get, declared);
+    public static DeclarationPlan apply(
+            EntryEditor entries, Declared declared, Administrators administrators, long confirmed) {
+        DeclarationPlan plan = of(entries::get, declared, administrators);
         if (plan.withoutPassword != null) {
             plan.reject(
                     ErrorCode.RESOURCE_NOT_FOUND,
@@ -159,16 +172,15 @@ public final class DeclarationPlan {
     }
 
     private void planUsers() {
-        ScramUsers users = stored.get(ScramUsers.KIND);
+        ScramUsers before = stored.get(ScramUsers.KIND);
         OwnershipChange ownership = claim(ObjectKind.USER, declared.users(), List::of);
-        int count = users.names().size();
+        users.addAll(before.names());
         for (String user : declared.users()) {
-            boolean exists = users.names().contains(user);
-            boolean differs = declared.passwords().setsOtherCredentials(user, users);
+            boolean exists = !users.add(user);
+            boolean differs = declared.passwords().setsOtherCredentials(user, before);
             if (!exists && !differs) {
                 withoutPassword = user;
             }
-            count += exists ? 0 : 1;
             ChangeAction action = action(exists, differs);
             add(
                     ownership,
@@ -180,15 +192,27 @@ public final class DeclarationPlan {
             String user = Owners.NAME_KEY.decode(key);
             // An administrator who adopted an export, and then removed its own user from it, must still be able to log
             // in.
-            boolean deletes = users.names().contains(user) && !user.equals(declared.caller());
+            boolean deletes = before.names().contains(user) && !user.equals(declared.caller());
             if (deletes) {
-                users.credentials(user).keySet().forEach(algorithm -> deletions.delete(user, algorithm.code()));
-                count--;
+                before.credentials(user).keySet().forEach(algorithm -> deletions.delete(user, algorithm.code()));
+                users.remove(user);
             }
             changes.add(new Change(deletes ? DELETE : RELEASE, ObjectKind.USER, user, ""));
         }
-        checkLimit(count, ScramChanges.MAX_USERS, "users");
-        writes.add(deletions::applyTo);
+        checkLimit(users.size(), ScramChanges.MAX_USERS, "users");
+        writes.add(entries -> deletions.applyTo(entries, administrators));
+    }
+
+    /** Follows the ACLs and quotas, because a new user may have those of a deleted one only if they are declared. */
+    private void planPasswords() {
+        OrphanedRights orphans = stored.get(OrphanedRights.KIND);
+        for (String user : declared.users()) {
+            String problem = orphans.problem(user, resolved);
+            if (problem != null) {
+                reject(ErrorCode.POLICY_VIOLATION, problem);
+            }
+        }
+        writes.add(entries -> OrphanedRights.resolve(entries, resolved));
         writes.add(declared.passwords()::applyTo);
     }
 
@@ -206,7 +230,18 @@ public final class DeclarationPlan {
             changes.add(Change.of(acls.remove(acl) ? DELETE : RELEASE, acl));
         }
         checkLimit(acls.size(), AclRules.MAX_ACLS, "ACLs");
+        if (!administrators.remain(users, acls) && hasAdministrator()) {
+            reject(ErrorCode.POLICY_VIOLATION, Administrators.LOCKOUT);
+        }
+        resolved.addAll(put.keySet());
+        resolved.addAll(ownership.lost());
         writes.add(entries -> entries.update(AclSet.STORED, put, ownership.lost()));
+    }
+
+    /** A user who may only describe the cluster can make a plan, even if no administrator has a password. */
+    private boolean hasAdministrator() {
+        return administrators.remain(
+                stored.get(ScramUsers.KIND).names(), stored.get(AclSet.STORED).all());
     }
 
     private void planQuotas() {
@@ -219,6 +254,7 @@ public final class DeclarationPlan {
         List<ClientQuotas.Alteration> alterations = new ArrayList<>();
         declared.quotas().forEach((quota, value) -> {
             Double before = quotas.put(quota, value);
+            resolved.add(quota.storedKey());
             add(ownership, quota.storedKey(), Change.of(action(before != null, !value.equals(before)), quota, value));
             alterations.add(new ClientQuotas.Alteration(quota.entity(), Map.of(quota.key(), value), Set.of()));
         });
@@ -228,6 +264,7 @@ public final class DeclarationPlan {
             changes.add(Change.of(before == null ? RELEASE : DELETE, quota, before));
             alterations.add(new ClientQuotas.Alteration(quota.entity(), Map.of(), Set.of(quota.key())));
         }
+        resolved.addAll(ownership.lost());
         checkLimit(quotas.size(), ClientQuotas.MAX_QUOTAS, "quotas");
         writes.add(entries -> ClientQuotas.alter(entries, alterations, false));
     }

@@ -7,6 +7,7 @@ import io.rowlock.broker.cluster.image.EntryKind;
 import io.rowlock.broker.cluster.image.FieldType;
 import io.rowlock.broker.cluster.image.Layout;
 import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.security.OrphanedRights;
 import java.net.InetAddress;
 import java.util.Collections;
 import java.util.EnumMap;
@@ -86,6 +87,8 @@ public record ClientQuotas(Map<QuotaEntity, Map<QuotaKey, Double>> byEntity) {
         }
         if (count <= MAX_QUOTAS && !validateOnly) {
             entries.update(KIND, put, removed);
+            OrphanedRights.resolve(entries, put.keySet());
+            OrphanedRights.resolve(entries, removed);
         }
         return count <= MAX_QUOTAS;
     }

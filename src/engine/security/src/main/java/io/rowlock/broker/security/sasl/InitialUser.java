@@ -2,8 +2,10 @@ package io.rowlock.broker.security.sasl;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.rowlock.broker.cluster.image.EntryEditor;
 import io.rowlock.broker.cluster.store.Committed;
 import io.rowlock.broker.cluster.store.MetadataStore;
+import io.rowlock.broker.security.OrphanedRights;
 import io.rowlock.ports.SecureBytes;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.sasl.ScramAlgorithm;
@@ -26,7 +28,7 @@ public record InitialUser(String name, String password) {
         }
     }
 
-    /** Leaves an existing user unchanged. Derives the keys on the calling thread. Completes with the metadata version that has the outcome. */
+    /** Leaves an existing user unchanged, and does not bring back a deleted super user. Derives the keys on the calling thread. Completes with the metadata version that has the outcome. */
     public CompletionStage<Long> createIfMissing(MetadataStore store) {
         return create(store, false);
     }
@@ -44,11 +46,21 @@ public record InitialUser(String name, String password) {
             byte[] salted = algorithm.saltedPassword(password.getBytes(UTF_8), salt, iterations);
             changes.upsert(name, algorithm.code(), iterations, salt, salted);
         }
-        return store.<Map<String, ScramChanges.Result>>updateEntries(entries ->
-                        !replaces && entries.get(ScramUsers.KIND).names().contains(name)
-                                ? Map.of()
-                                : changes.applyTo(entries))
-                .thenApply(this::report);
+        return store.updateEntries(entries -> store(entries, changes, replaces)).thenApply(this::report);
+    }
+
+    private Map<String, ScramChanges.Result> store(EntryEditor entries, ScramChanges changes, boolean replaces) {
+        if (!replaces && entries.get(ScramUsers.KIND).names().contains(name)) {
+            return Map.of();
+        }
+        if (!replaces && DeletedUsers.wasSuperUser(entries, name)) {
+            return changes.rejectAll(
+                    ErrorCode.POLICY_VIOLATION,
+                    "An administrator has deleted it. To bring it back, run rowlock user create. If no administrator can"
+                            + " log in, set rowlock.security.admin.username to a new name.");
+        }
+        OrphanedRights.resolve(entries, entries.get(OrphanedRights.KIND).of(name));
+        return changes.applyTo(entries);
     }
 
     private long report(Committed<Map<String, ScramChanges.Result>> done) {
@@ -59,7 +71,7 @@ public record InitialUser(String name, String password) {
             LOG.log(
                     System.Logger.Level.WARNING,
                     () -> "The user " + name + " was not created. " + result.message()
-                            + " The next start tries again.");
+                            + (result.error() == ErrorCode.UNSUPPORTED_VERSION ? " The next start tries again." : ""));
         }
         return done.version();
     }

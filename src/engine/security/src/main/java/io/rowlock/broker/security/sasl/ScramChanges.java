@@ -5,7 +5,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.rowlock.broker.cluster.feature.Feature;
 import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.image.EntryEditor;
-import io.rowlock.broker.security.token.TokenRules;
+import io.rowlock.broker.security.OrphanedRights;
+import io.rowlock.broker.security.acl.AclSet;
+import io.rowlock.broker.security.acl.Administrators;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.sasl.ScramAlgorithm;
 import java.util.EnumMap;
@@ -123,10 +125,36 @@ public final class ScramChanges {
                 + algorithms.stream().map(ScramAlgorithm::mechanismName).toList() + " of user " + user;
     }
 
-    /** Applies the valid changes, and returns each user's result. A rule for {@code MetadataStore.updateEntries}. */
+    /** For changes that delete no user. */
     public Map<String, Result> applyTo(EntryEditor entries) {
+        return applyTo(entries, Administrators.UNCHECKED);
+    }
+
+    /** Whether the changes would delete every administrator. */
+    public boolean lockOut(EntryEditor entries, Administrators administrators) {
+        ScramUsers users = entries.get(ScramUsers.KIND);
+        Set<String> remaining = new HashSet<>(users.names());
+        byUser.forEach((user, change) -> {
+            if (change.deleted.equals(users.credentials(user).keySet())) {
+                remaining.remove(user);
+            }
+        });
+        return remaining.size() < users.names().size()
+                && !administrators.remain(remaining, entries.get(AclSet.STORED).all());
+    }
+
+    /** Returns the same error for each user. */
+    public Map<String, Result> rejectAll(ErrorCode error, String message) {
+        Map<String, Result> results = new LinkedHashMap<>();
+        byUser.keySet().forEach(user -> results.put(user, new Result(error, message)));
+        return results;
+    }
+
+    /** Applies the valid changes, and returns each user's result. A rule for {@code MetadataStore.updateEntries}. */
+    public Map<String, Result> applyTo(EntryEditor entries, Administrators administrators) {
         boolean enabled = entries.get(FeatureLevels.FINALIZED).isEnabled(Feature.SECURITY);
         ScramUsers users = entries.get(ScramUsers.KIND);
+        OrphanedRights orphans = entries.get(OrphanedRights.KIND);
         int count = users.names().size();
         Map<List<String>, List<String>> put = new HashMap<>();
         Set<List<String>> removed = new HashSet<>();
@@ -136,7 +164,7 @@ public final class ScramChanges {
             String user = entry.getKey();
             Change change = entry.getValue();
             Set<ScramAlgorithm> existing = users.credentials(user).keySet();
-            Result result = enabled ? decide(change, existing, count) : FEATURE_OFF;
+            Result result = enabled ? decide(change, existing, count, orphans.problem(user, Set.of())) : FEATURE_OFF;
             results.put(user, result);
             if (result.error() == ErrorCode.NONE) {
                 count += existing.isEmpty() ? 1 : change.deleted.equals(existing) ? -1 : 0;
@@ -151,16 +179,20 @@ public final class ScramChanges {
             Decoys.createKeyIfMissing(entries);
         }
         entries.update(ScramUsers.KIND, put, removed);
-        TokenRules.removeOfUsers(entries, deletedUsers);
+        DeletedUsers.record(entries, deletedUsers, administrators);
         return results;
     }
 
-    private static Result decide(Change change, Set<ScramAlgorithm> existing, int userCount) {
+    private static Result decide(
+            Change change, Set<ScramAlgorithm> existing, int userCount, @Nullable String inheritance) {
         if (change.rejection != null) {
             return change.rejection;
         }
         if (!existing.containsAll(change.deleted)) {
             return NOT_FOUND;
+        }
+        if (existing.isEmpty() && inheritance != null) {
+            return new Result(ErrorCode.POLICY_VIOLATION, inheritance);
         }
         return existing.isEmpty() && userCount >= MAX_USERS ? TOO_MANY : Result.APPLIED;
     }

@@ -9,6 +9,7 @@ import io.rowlock.broker.cluster.memory.InMemoryMetadataStore;
 import io.rowlock.broker.security.acl.Acl;
 import io.rowlock.broker.security.acl.AclRules;
 import io.rowlock.broker.security.acl.AclSet;
+import io.rowlock.broker.security.acl.Administrators;
 import io.rowlock.broker.security.acl.CopiedAcls;
 import io.rowlock.broker.security.sasl.ScramChanges;
 import io.rowlock.ports.SystemClock;
@@ -88,11 +89,12 @@ class DeclarationPlanTest {
     void aRetryAfterALostResponseSucceeds() {
         enable(Feature.SECURITY, Feature.DECLARATIONS);
         Declared declared = declared("shop", acls(0, 3), Set.of());
-        long confirmed =
-                run(entries -> DeclarationPlan.of(entries::get, declared)).checksum();
+        long confirmed = run(entries -> DeclarationPlan.of(entries::get, declared, Administrators.UNCHECKED))
+                .checksum();
 
         for (int changes : List.of(3, 0)) {
-            DeclarationPlan plan = run(entries -> DeclarationPlan.apply(entries, declared, confirmed));
+            DeclarationPlan plan =
+                    run(entries -> DeclarationPlan.apply(entries, declared, Administrators.UNCHECKED, confirmed));
             assertThat(plan.rejection()).isNull();
             assertThat(plan.changes()).hasSize(changes);
         }
@@ -118,7 +120,8 @@ class DeclarationPlanTest {
     }
 
     private DeclarationPlan apply(Declared declared) {
-        return run(entries -> DeclarationPlan.apply(entries, declared, DeclarationPlan.ANY_CHECKSUM));
+        return run(entries ->
+                DeclarationPlan.apply(entries, declared, Administrators.UNCHECKED, DeclarationPlan.ANY_CHECKSUM));
     }
 
     private <T> T run(Function<EntryEditor, T> rule) {
