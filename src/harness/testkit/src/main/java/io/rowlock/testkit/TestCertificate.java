@@ -101,6 +101,26 @@ public record TestCertificate(PrivateKey key, X509Certificate certificate) {
                 der(SEQUENCE, hex(SUBJECT_ALT_NAME), der(OCTET_STRING, der(SEQUENCE, names))));
     }
 
+    /** Returns this authority's list of revoked certificates. */
+    public String revocationListPem(TestCertificate revoked) throws GeneralSecurityException {
+        byte[] now = time(Instant.now());
+        byte[] serial = der(0x02, revoked.certificate.getSerialNumber().toByteArray());
+        byte[] content = der(
+                SEQUENCE,
+                hex(ECDSA_WITH_SHA256),
+                certificate.getSubjectX500Principal().getEncoded(),
+                now,
+                der(SEQUENCE, der(SEQUENCE, serial, now)));
+        return pem("X509 CRL", signed(content, key));
+    }
+
+    private static byte[] signed(byte[] content, PrivateKey signer) throws GeneralSecurityException {
+        Signature signature = Signature.getInstance("SHA256withECDSA");
+        signature.initSign(signer);
+        signature.update(content);
+        return der(SEQUENCE, content, hex(ECDSA_WITH_SHA256), der(0x03, new byte[1], signature.sign()));
+    }
+
     public String certificatePem() throws GeneralSecurityException {
         return pem("CERTIFICATE", certificate.getEncoded());
     }
@@ -191,10 +211,7 @@ public record TestCertificate(PrivateKey key, X509Certificate certificate) {
                 subject.getEncoded(),
                 pair.getPublic().getEncoded(),
                 der(0xa3, der(SEQUENCE, extension)));
-        Signature signature = Signature.getInstance("SHA256withECDSA");
-        signature.initSign(signer);
-        signature.update(content);
-        byte[] signed = der(SEQUENCE, content, hex(ECDSA_WITH_SHA256), der(0x03, new byte[1], signature.sign()));
+        byte[] signed = signed(content, signer);
         return new TestCertificate(pair.getPrivate(), (X509Certificate)
                 CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(signed)));
     }

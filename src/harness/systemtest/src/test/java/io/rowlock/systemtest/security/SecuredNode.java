@@ -34,13 +34,13 @@ final class SecuredNode implements AutoCloseable {
             Map.of("SASL_PLAINTEXT", "client", "SASL_SSL", "secure", "SSL", "mutual");
 
     private final Path files = TestServers.freshHome("secured-files");
+    private final TestCertificate authority = TestCertificate.authority("CN=authority");
     private final TokenIssuer issuer;
     private final PemFiles userPem;
     private final RowlockProcess process;
 
     SecuredNode() throws IOException, GeneralSecurityException {
         assumeTrue(Target.current() == Target.ROWLOCK);
-        TestCertificate authority = TestCertificate.authority("CN=authority");
         userPem = PemFiles.write(files.resolve(USER), authority, authority.issue("CN=" + USER));
         issuer = new TokenIssuer(files.resolve("issuer.p12"));
         process = TestServers.node(
@@ -90,6 +90,11 @@ final class SecuredNode implements AutoCloseable {
 
     RowlockProcess process() {
         return process;
+    }
+
+    /** The issuer of the node's and the clients' certificates. */
+    TestCertificate authority() {
+        return authority;
     }
 
     TokenIssuer issuer() {
