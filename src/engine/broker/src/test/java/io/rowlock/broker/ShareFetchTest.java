@@ -1,8 +1,5 @@
 package io.rowlock.broker;
 
-import io.rowlock.protocol.acl.ResourceType;
-import io.rowlock.protocol.acl.AclOperation;
-import io.rowlock.broker.cluster.security.AuthorizationMode;
 import static io.rowlock.broker.ShareMember.acquired;
 import static io.rowlock.broker.ShareMember.only;
 import static io.rowlock.broker.ShareMember.with;
@@ -17,6 +14,7 @@ import io.netty.buffer.ByteBuf;
 import io.rowlock.broker.cluster.image.GroupOverrides;
 import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.cluster.link.LinkedTopic;
+import io.rowlock.broker.cluster.security.AuthorizationMode;
 import io.rowlock.broker.cluster.store.ConfigChange;
 import io.rowlock.broker.cluster.store.ConfigResource;
 import io.rowlock.broker.cluster.store.NewTopic;
@@ -28,6 +26,8 @@ import io.rowlock.broker.share.deadletter.DeadLetterWriter;
 import io.rowlock.protocol.ApiKey;
 import io.rowlock.protocol.BufferRecords;
 import io.rowlock.protocol.ErrorCode;
+import io.rowlock.protocol.acl.AclOperation;
+import io.rowlock.protocol.acl.ResourceType;
 import io.rowlock.protocol.message.DeleteRecordsRequest;
 import io.rowlock.protocol.message.ShareFetchRequest;
 import io.rowlock.protocol.message.ShareFetchResponse;
