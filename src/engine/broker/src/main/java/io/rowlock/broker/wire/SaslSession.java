@@ -72,6 +72,9 @@ final class SaslSession {
     private int apiVersionsRequests;
     private long lastLoginNanos;
 
+    /** Responses are sent in order, so the latest fetch still waits if more requests than these are in flight. */
+    private long requestsAfterFetch = Integer.MAX_VALUE;
+
     SaslSession(ClientConnection client, ServerConnection connection, Authenticator authenticator) {
         this.client = client;
         this.connection = connection;
@@ -100,6 +103,7 @@ final class SaslSession {
      * @throws MalformedMessageException if it does not
      */
     void admit(ApiKey api) {
+        requestsAfterFetch = api == ApiKey.FETCH || api == ApiKey.SHARE_FETCH ? 0 : requestsAfterFetch + 1;
         if (state == State.AUTHENTICATED) {
             return;
         }
@@ -246,11 +250,11 @@ final class SaslSession {
 
     private void monitor(Success success) {
         if (mechanism == SaslMechanism.OAUTHBEARER) {
-            // An expired session admits no request. An idle connection stays open, because clients log in again only
-            // before their next one.
+            // An expired session admits no request, so only a waiting fetch could still receive records. Any other
+            // connection stays open, because a client cannot log in again while it waits, as for a JoinGroup.
             monitor.checkAfter(
                     Duration.ofMillis(success.validForMillis()).plus(EXPIRY_GRACE),
-                    () -> connection.inFlight() == 0,
+                    () -> connection.inFlight() <= requestsAfterFetch,
                     "the token has expired");
         } else {
             monitor.monitor(

@@ -8,7 +8,11 @@ import com.sun.net.httpserver.HttpServer;
 import io.rowlock.broker.config.BrokerSettings;
 import io.rowlock.broker.security.AuditLog;
 import io.rowlock.broker.security.SaslMechanism;
+import io.rowlock.protocol.ApiKey;
 import io.rowlock.protocol.ErrorCode;
+import io.rowlock.protocol.message.JoinGroupRequest;
+import io.rowlock.protocol.message.JoinGroupRequest.JoinGroupRequestProtocol;
+import io.rowlock.protocol.message.JoinGroupResponse;
 import io.rowlock.protocol.message.SaslAuthenticateResponse;
 import io.rowlock.testkit.LoggedWarnings;
 import io.rowlock.testkit.wait.Wait;
@@ -71,7 +75,9 @@ class OAuthBearerTest {
             exchange.close();
         });
         provider.start();
-        broker = new SaslBroker(data, OAUTH, settings(url("/jwks")));
+        Map<String, String> settings = settings(url("/jwks"));
+        settings.put("group.initial.rebalance.delay.ms", "8000");
+        broker = new SaslBroker(data, OAUTH, settings);
     }
 
     @AfterAll
@@ -216,6 +222,26 @@ class OAuthBearerTest {
         assertThat(login(token(key, claims -> claims.setNotBefore(inSeconds(20))))
                         .errorCode())
                 .isZero();
+    }
+
+    @Test
+    void aJoinGroupOutlastsItsToken() throws Exception {
+        JoinGroupRequest join = new JoinGroupRequest()
+                .setGroupId("slow")
+                .setProtocolType("connect")
+                .setSessionTimeoutMs(30_000)
+                .setRebalanceTimeoutMs(30_000)
+                .setProtocols(List.of(new JoinGroupRequestProtocol().setName("any")));
+        Wait.await("the coordinator completes the join").untilAsserted(() -> {
+            try (SaslConnection connection = new SaslConnection(broker.port())) {
+                login(connection, token(key, claims -> claims.setExpirationTime(inSeconds(2))));
+                JoinGroupResponse joined = (JoinGroupResponse) connection.call(ApiKey.JOIN_GROUP, 3, join);
+                assertThat(joined.errorCode()).isZero();
+
+                login(connection, token(key, any -> {}));
+                assertThat(connection.isServed()).isTrue();
+            }
+        });
     }
 
     @Test
