@@ -19,7 +19,7 @@ public record AclBinding(
 
     /** Returns why this ACL matches no request, or null. */
     public @Nullable String mismatch() {
-        return AclMismatch.of(resourceType, patternType, resourceName, principal, host, operation);
+        return AclMismatch.of(resourceType, patternType, resourceName, principal, host, operation, permission);
     }
 
     /** Returns the ACL that a user means by these typed values. Fails if it matches no request. */

@@ -17,10 +17,8 @@ public final class AclMismatch {
     /** Also matches the no-break and zero-width spaces of pasted text. */
     private static final Pattern OUTER_SPACES = Pattern.compile("\\A[\\s\\p{Z}\\p{Cf}]+|[\\s\\p{Z}\\p{Cf}]+\\z");
 
-    private static final Pattern TOPIC = Pattern.compile("[A-Za-z0-9._-]{1,249}");
-
-    /** The registry treats a subject such as {@code shop/money.proto} as a topic. */
-    private static final Pattern SUBJECT_PATH = Pattern.compile("[^\\s/]*/\\S*");
+    /** The registry authorizes its subjects as topics, and their names have fewer rules. */
+    private static final Pattern TOPIC_OR_SUBJECT = Pattern.compile("\\P{Cc}{1,512}");
 
     /** A certificate's name has no space after its commas. */
     private static final Pattern SPACED_NAME = Pattern.compile("[A-Z]+=.*[^\\\\], +[A-Z]+=.*");
@@ -43,7 +41,8 @@ public final class AclMismatch {
             String name,
             String principal,
             String host,
-            AclOperation operation) {
+            AclOperation operation,
+            Permission permission) {
         String problem = ofPrincipal(principal);
         if (problem == null) {
             problem = ofResource(type, pattern == PatternType.PREFIXED, name);
@@ -51,7 +50,7 @@ public final class AclMismatch {
         if (problem == null) {
             problem = ofHost(host);
         }
-        return problem == null ? ofOperation(type, operation) : problem;
+        return problem == null ? ofOperation(type, operation, permission) : problem;
     }
 
     private static @Nullable String ofPrincipal(String principal) {
@@ -67,8 +66,7 @@ public final class AclMismatch {
         if (!trim(name).equals(name)) {
             return subject + "has a space at the start or end of its name. Remove it.";
         }
-        // A certificate can be issued for CN=*.example.com.
-        if (!name.equals(ALL) && name.replace("=*.", "").contains(ALL)) {
+        if (!name.equals(ALL) && looksLikeWildcard(name)) {
             return subject + "has a *, which is a wildcard only in User:*. Name each user.";
         }
         return SPACED_NAME.matcher(name).matches()
@@ -87,15 +85,17 @@ public final class AclMismatch {
         if (type == ResourceType.USER) {
             return prefixed && USER.startsWith(name) ? null : ofTokenOwner(name);
         }
-        if (name.contains(ALL)) {
+        if (looksLikeWildcard(name)) {
             return subject + "has a *, which is a wildcard only on its own. Use a prefix without the *.";
         }
-        boolean isTopic = TOPIC.matcher(name).matches() && (prefixed || !(name.equals(".") || name.equals("..")));
-        return type != ResourceType.TOPIC
-                        || isTopic
-                        || SUBJECT_PATH.matcher(name).matches()
+        return type != ResourceType.TOPIC || TOPIC_OR_SUBJECT.matcher(name).matches()
                 ? null
-                : subject + "fits no topic. Name one topic, with up to 249 ASCII letters, digits, '.', '_' and '-'.";
+                : subject + "fits no topic or subject. Use at most 512 characters, and no control characters.";
+    }
+
+    /** Within a name, a * is legal, as in CN=*.example.com. */
+    private static boolean looksLikeWildcard(String name) {
+        return name.startsWith(ALL) || name.endsWith(ALL);
     }
 
     private static @Nullable String ofTokenOwner(String name) {
@@ -112,12 +112,12 @@ public final class AclMismatch {
                         + " or a range like 10.0.0.0/8.";
     }
 
-    private static @Nullable String ofOperation(ResourceType type, AclOperation operation) {
-        return type.has(operation)
+    private static @Nullable String ofOperation(ResourceType type, AclOperation operation, Permission permission) {
+        return type.has(operation, permission)
                 ? null
                 : "The resource type " + type + " has no operation " + operation + ". Use one of "
                         + Stream.of(AclOperation.values())
-                                .filter(type::has)
+                                .filter(own -> type.has(own, Permission.DENY))
                                 .map(Enum::name)
                                 .collect(Collectors.joining(", "))
                         + ".";

@@ -46,9 +46,9 @@ public enum ResourceType {
         return label + ":" + name;
     }
 
-    /** Whether a request can need the operation on a resource of this type. */
-    public boolean has(AclOperation operation) {
-        return (operations & operation.denied()) != 0;
+    /** Whether a request on a resource of this type can need the operation, or one that its ALLOW implies. */
+    public boolean has(AclOperation operation, Permission permission) {
+        return (operations & (permission == Permission.ALLOW ? operation.allowed() : operation.denied())) != 0;
     }
 
     /** The operations that apply to this type, as a bit field. */

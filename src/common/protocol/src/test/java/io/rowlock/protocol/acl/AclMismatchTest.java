@@ -22,8 +22,8 @@ class AclMismatchTest {
             TOPIC   | PREFIXED | sec*    | User:ops       | *               | READ  | Use a prefix
             GROUP   | LITERAL  | sec*    | User:ops       | *               | READ  | Use a prefix
             TOPIC   | PREFIXED | *       | User:ops       | *               | READ  | is no wildcard
-            TOPIC   | LITERAL  | a,b     | User:ops       | *               | READ  | fits no topic
-            TOPIC   | LITERAL  | ..      | User:ops       | *               | READ  | fits no topic
+            TOPIC   | LITERAL  | *-dlq   | User:ops       | *               | READ  | Use a prefix
+            TOPIC   | LITERAL  | a\tb    | User:ops       | *               | READ  | fits no topic
             GROUP   | LITERAL  | 'a '    | User:ops       | *               | READ  | space at its start or end
             USER    | LITERAL  | ada     | User:ops       | *               | ALL   | has no type
             USER    | LITERAL  | User:*  | User:ops       | *               | ALL   | is no wildcard
@@ -42,7 +42,7 @@ class AclMismatchTest {
             String host,
             AclOperation operation,
             String mistake) {
-        assertThat(AclMismatch.of(type, pattern, name, principal, host, operation))
+        assertThat(AclMismatch.of(type, pattern, name, principal, host, operation, Permission.DENY))
                 .contains(mistake);
     }
 
@@ -53,6 +53,8 @@ class AclMismatchTest {
             TOPIC   | LITERAL  | shop/money.proto | User:system:serviceaccount:a:b | ::1             | WRITE
             GROUP   | LITERAL  | my group         | User:CN=Doe\\, Jo,O=Shop       | 0:0:0:0:0:0:0:1 | READ
             USER    | PREFIXED | User:            | User:oidc/ada@example.com      | 2001:DB8::/32   | CREATE_TOKENS
+            TOPIC   | LITERAL  | acme.Order$Line  | User:a*b                       | *               | READ
+            GROUP   | LITERAL  | a*b              | User:ops                       | *               | READ
             CLUSTER | LITERAL  | kafka-cluster    | User:ops                       | 10.0.0.7        | ALTER
             """)
     void acceptsWhatCanMatch(
@@ -62,8 +64,16 @@ class AclMismatchTest {
             String principal,
             String host,
             AclOperation operation) {
-        assertThat(AclMismatch.of(type, pattern, name, principal, host, operation))
+        assertThat(AclMismatch.of(type, pattern, name, principal, host, operation, Permission.DENY))
                 .isNull();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"CLUSTER, READ, true", "TRANSACTIONAL_ID, READ, true", "GROUP, WRITE, true", "GROUP, CREATE, false"})
+    void anAllowCanMatchWithWhatItImplies(ResourceType type, AclOperation operation, boolean matches) {
+        String mismatch = AclMismatch.of(type, PatternType.LITERAL, "*", "User:ops", "*", operation, Permission.ALLOW);
+
+        assertThat(mismatch == null).isEqualTo(matches);
     }
 
     @Test

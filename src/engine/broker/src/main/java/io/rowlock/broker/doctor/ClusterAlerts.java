@@ -209,7 +209,7 @@ public final class ClusterAlerts {
             add(
                     AlertKind.INEFFECTIVE_ACL,
                     NO_NODE,
-                    "Further ACLs that have no effect: " + (acls.size() - ACLS_MAX) + ".");
+                    "Further ACLs that match no request: " + (acls.size() - ACLS_MAX) + ".");
         }
     }
 

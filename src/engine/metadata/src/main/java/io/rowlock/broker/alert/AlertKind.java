@@ -43,7 +43,7 @@ public enum AlertKind {
             "Review the users and ACLs, and confirm them. See docs/security/secure-a-cluster.md#after-a-restore-of-postgresql."),
     INEFFECTIVE_ACL(
             Severity.WARNING,
-            "Create the ACL that was meant, and delete this one with rowlock acl delete. See docs/security/authorization.md#acls-that-cannot-match."),
+            "Create the ACL that was meant, and then delete this one with rowlock acl delete. With allow.everyone.if.no.acl.found=true, deleting the last ACL of a resource opens it to everyone. See docs/security/authorization.md#acls-that-cannot-match."),
     OFFLINE_PARTITIONS(Severity.CRITICAL, "See docs/manage/troubleshooting.md#a-partition-has-no-leader."),
     OFFLINE_REPLICAS(
             Severity.CRITICAL,

@@ -93,18 +93,22 @@ final class AclOptions {
                                 qualified(AclMismatch.trim(principal)),
                                 Objects.requireNonNullElse(host, "*"),
                                 operation,
-                                deny ? Permission.DENY : Permission.ALLOW)
+                                permission())
                         .fromTyped());
             }
         }
         return acls;
     }
 
+    private Permission permission() {
+        return deny ? Permission.DENY : Permission.ALLOW;
+    }
+
     /** Omits the operations that are meant for the other resources. Any other unsuitable one stays, and is rejected. */
     private List<AclOperation> operationsOn(ResourceType type) {
         List<AclOperation> own = operations().stream()
-                .filter(operation -> type.has(operation)
-                        || resources().stream().noneMatch(other -> other.type().has(operation)))
+                .filter(operation -> type.has(operation, permission())
+                        || resources().stream().noneMatch(other -> other.type().has(operation, permission())))
                 .toList();
         return own.isEmpty() ? operations() : own;
     }

@@ -33,6 +33,8 @@ public record Acl(
     public static final String WILDCARD = "*";
     public static final String ANY_PRINCIPAL = "User:*";
 
+    private static final int KEY_FIELDS = 7;
+
     private static final Layout<Acl> KEY = Layout.of(f -> new Acl(
             f.field("resourceType", FieldType.name(ResourceType.class), Acl::resourceType),
             f.field("patternType", FieldType.name(PatternType.class), Acl::patternType),
@@ -41,6 +43,11 @@ public record Acl(
             f.field("host", TEXT, Acl::host),
             f.field("operation", FieldType.name(AclOperation.class), Acl::operation),
             f.field("permission", FieldType.name(Permission.class), Acl::permission)));
+
+    /** Tells the key of an ACL from the shorter one of a quota. */
+    public static boolean isKey(List<String> key) {
+        return key.size() == KEY_FIELDS;
+    }
 
     public static Acl fromKey(List<String> key) {
         return KEY.decode(key);
@@ -78,7 +85,7 @@ public record Acl(
     /** Returns why this ACL matches no request, or null. Kafka's API stores it all the same. */
     @Nullable
     String mismatch() {
-        return AclMismatch.of(resourceType, patternType, resourceName, principal, host, operation);
+        return AclMismatch.of(resourceType, patternType, resourceName, principal, host, operation, permission);
     }
 
     /** Whether the pattern selects the resource of that name. */
