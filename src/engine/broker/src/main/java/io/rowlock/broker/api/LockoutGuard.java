@@ -21,6 +21,7 @@ public record LockoutGuard(Authorizer authorizer, Supplier<MetadataImage> image)
         return new Administrators(
                 authorizer.settings(),
                 authorizer.isEnforced(),
+                authorizer.servesOnlySuperUsers(),
                 caller,
                 client == null ? null : client.getAddress(),
                 needsPassword);

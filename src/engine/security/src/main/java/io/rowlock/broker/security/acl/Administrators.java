@@ -15,23 +15,26 @@ import org.jspecify.annotations.Nullable;
  * the caller and the users with a password count, because nothing shows that a certificate or an OAuth client still exists.
  *
  * @param enforced whether ACLs are enforced
+ * @param superUsersOnly whether the ACLs are suspended after a restore of PostgreSQL
  * @param address the caller's, or null if it is unknown
  * @param callerNeedsPassword whether the caller can log in only while it has a password
  */
 public record Administrators(
         Authorizer.Settings settings,
         boolean enforced,
+        boolean superUsersOnly,
         String caller,
         @Nullable InetAddress address,
         boolean callerNeedsPassword) {
 
     public static final String LOCKOUT =
             "The change would leave the cluster without an administrator who can log in. First create another user that"
-                    + " is in super.users or has ALTER on the cluster, and make the change as that user.";
+                    + " is in super.users or has ALTER on the cluster, and make the change as that user. While the cluster serves"
+                    + " only super users, ACLs do not count.";
 
     /** Accepts every change. */
     public static final Administrators UNCHECKED =
-            new Administrators(new Authorizer.Settings(Set.of(), false), false, "", null, false);
+            new Administrators(new Authorizer.Settings(Set.of(), false), false, false, "", null, false);
 
     public boolean isSuperUser(String user) {
         return settings.superUsers().contains(Principal.user(user).toString());
@@ -51,7 +54,8 @@ public record Administrators(
             return true;
         }
         AclSet relevant = new AclSet(onCluster(acls).toList());
-        Predicate<String> administers = user -> isSuperUser(user) || mayAlterCluster(relevant, user);
+        Predicate<String> administers =
+                user -> isSuperUser(user) || (!superUsersOnly && mayAlterCluster(relevant, user));
         return isSuperUser(Principal.ANONYMOUS.name())
                 || (!callerNeedsPassword && administers.test(caller))
                 || users.stream().anyMatch(administers);

@@ -58,6 +58,10 @@ public final class Authorizer {
         return enforcedAcls() != null;
     }
 
+    public boolean servesOnlySuperUsers() {
+        return superUsersOnly.test(image.get());
+    }
+
     public boolean isSuperUser(Principal principal) {
         return settings.superUsers().contains(principal.toString());
     }
