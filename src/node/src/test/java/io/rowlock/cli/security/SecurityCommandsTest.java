@@ -9,7 +9,9 @@ import io.rowlock.broker.security.ListenerSecurity;
 import io.rowlock.broker.security.SecurityProtocol;
 import io.rowlock.broker.security.acl.Acl;
 import io.rowlock.broker.security.acl.AclRules;
+import io.rowlock.broker.security.acl.CopiedAcls;
 import io.rowlock.broker.security.sasl.SaslBroker;
+import io.rowlock.broker.security.sasl.ScramUsers;
 import io.rowlock.cli.CommandRun;
 import io.rowlock.net.tls.ServerTls;
 import io.rowlock.ports.SystemClock;
@@ -18,6 +20,7 @@ import io.rowlock.protocol.acl.AclOperation;
 import io.rowlock.protocol.acl.PatternType;
 import io.rowlock.protocol.acl.Permission;
 import io.rowlock.protocol.acl.ResourceType;
+import io.rowlock.protocol.sasl.ScramAlgorithm;
 import io.rowlock.testkit.TestCertificate;
 import io.rowlock.testkit.tier.SafetyTier;
 import jakarta.json.JsonObject;
@@ -25,8 +28,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ScramCredentialInfo;
+import org.apache.kafka.clients.admin.ScramMechanism;
+import org.apache.kafka.clients.admin.UserScramCredentialAlteration;
+import org.apache.kafka.clients.admin.UserScramCredentialDeletion;
+import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -144,6 +155,63 @@ class SecurityCommandsTest {
     }
 
     @Test
+    void theChoiceTouchesOnlyWhatTheDeletedUserHasLeft() throws Exception {
+        CopiedAcls link = new CopiedAcls("source");
+        Acl copied = Acl.fromKey(List.of("TOPIC", "LITERAL", "copied", "User:bob", "*", "READ", "ALLOW"));
+        try (SaslBroker broker = start()) {
+            Supplier<CommandRun> admin = () -> as(broker, "admin").input("secret");
+            broker.update(entries -> link.replace(entries, Set.of(copied)));
+            admin.get().run("acl create --principal bob -o read --topic orders");
+            admin.get().run("quota set --principal bob --client-id old producer_byte_rate=1GB");
+            admin.get().run("user delete bob --yes");
+            assertThat(admin.get().run("user create bob --keep-rights").err()).contains("Kept 1 ACL and 1 quota");
+
+            admin.get().run("user delete bob --yes");
+            admin.get().run("acl create --principal bob -o read --topic later");
+            admin.get().run("quota set --principal bob producer_byte_rate=1GB");
+            assertThat(admin.get().run("user create bob --reset-rights").err()).contains("Deleted 1 ACL and 1 quota");
+            assertThat(admin.get().run("acl list").out())
+                    .contains("copied", "later")
+                    .doesNotContain("orders");
+
+            broker.update(entries -> link.replace(entries, Set.of()));
+            assertThat(admin.get().run("acl list").out()).doesNotContain("copied");
+        }
+    }
+
+    @Test
+    void kafkasToolsReplaceACredentialAndApplyKeepsItsSalt() throws Exception {
+        String bob = """
+                apiVersion: kafka.strimzi.io/v1beta2
+                kind: KafkaUser
+                metadata: {name: bob}
+                spec: {authentication: {type: scram-sha-512}}
+                """;
+        Path secrets = Files.createDirectories(directory.resolve("secrets/bob")).getParent();
+        Files.writeString(directory.resolve("secrets/bob/password"), "secret");
+        try (SaslBroker broker = start();
+                Admin kafka = Admin.create(broker.clientSettings("PLAIN", "admin", SaslBroker.password("admin")))) {
+            as(broker, "admin").run("acl create --principal bob -o describe --cluster");
+            for (UserScramCredentialAlteration change : List.of(
+                    new UserScramCredentialDeletion("bob", ScramMechanism.SCRAM_SHA_256),
+                    new UserScramCredentialDeletion("bob", ScramMechanism.SCRAM_SHA_512),
+                    new UserScramCredentialUpsertion(
+                            "bob", new ScramCredentialInfo(ScramMechanism.SCRAM_SHA_512, 4096), "secret"))) {
+                kafka.alterUserScramCredentials(List.of(change)).all().get();
+            }
+            as(broker, "bob", "secret").run("acl list --sasl-mechanism scram-sha-512");
+
+            Supplier<byte[]> salt = () -> broker.update(entries -> Objects.requireNonNull(
+                            entries.get(ScramUsers.KIND).credentials("bob").get(ScramAlgorithm.SHA_512))
+                    .salt());
+            byte[] before = salt.get();
+            as(broker, "admin").input(bob).run("apply --yes -f - --secrets-dir", String.valueOf(secrets));
+            as(broker, "bob", "secret").run("acl list --sasl-mechanism scram-sha-256");
+            assertThat(salt.get()).isEqualTo(before);
+        }
+    }
+
+    @Test
     void aDeclaredUserInheritsOnlyDeclaredRights() throws Exception {
         String bob = """
                 apiVersion: kafka.strimzi.io/v1beta2
@@ -211,6 +279,7 @@ class SecurityCommandsTest {
                     User:ops   allow       read       topic          literal  a     *
                     User:ops   allow       write      topic          literal  a     *
                     User:ops   allow       read       group          literal  b     *
+                    User:ops   allow       write      group          literal  b     *
                     """;
             assertThat(as(broker, "admin").run("acl list").out()).isEqualTo(trimmed);
 

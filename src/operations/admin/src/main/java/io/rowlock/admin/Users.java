@@ -32,6 +32,18 @@ public final class Users {
     private Users() {}
 
     /**
+     * Fails if the user would inherit the rights of a deleted one. A node alone would accept that just after the deletion, because
+     * Kafka's tools replace a credential in this way.
+     */
+    public static void create(AdminSession session, String name, byte[] password) {
+        String inheritance = describe(session, name, List.of()).inheritance();
+        if (!inheritance.isEmpty()) {
+            throw AdminErrors.failure(ErrorCode.POLICY_VIOLATION, inheritance);
+        }
+        setPassword(session, name, password);
+    }
+
+    /**
      * Sets both SCRAM mechanisms, so that no old password stays valid. A credential that already has the password stays as it is,
      * because a new salt would disconnect its clients.
      *
@@ -58,34 +70,34 @@ public final class Users {
     }
 
     /** Returns the codes of the mechanisms that are known to have this password. */
-    private static Set<Byte> mechanismsWith(AdminSession session, String name, byte[] password) {
-        List<SaltedPassword> salted = salts(session, name, List.of()).stream()
+    public static Set<Byte> mechanismsWith(AdminSession session, String name, byte[] password) {
+        List<SaltedPassword> salted = describe(session, name, List.of()).salts().stream()
                 .flatMap(stored -> ScramAlgorithm.ofCode(stored.mechanism()).stream()
                         .map(algorithm -> new SaltedPassword()
                                 .setValue(algorithm.saltedPassword(password, stored.salt(), stored.iterations()))))
                 .toList();
         return salted.isEmpty()
                 ? Set.of()
-                : salts(session, name, salted).stream()
+                : describe(session, name, salted).salts().stream()
                         .filter(ScramSalt::matches)
                         .map(ScramSalt::mechanism)
                         .collect(Collectors.toSet());
     }
 
-    private static List<ScramSalt> salts(AdminSession session, String name, List<SaltedPassword> compared) {
+    static DescribeScramSaltsResponse describe(AdminSession session, String name, List<SaltedPassword> compared) {
         try {
             return session.call(
                     new DescribeScramSaltsRequest().setUsers(List.of(name)).setSaltedPasswords(compared),
                     DescribeScramSaltsResponse.class,
                     response -> {
                         AdminErrors.check(response.errorCode(), response.errorMessage(), "change the user " + name);
-                        return response.salts();
+                        return response;
                     });
         } catch (CommandException e) {
             // Without an error code, the client has found that the broker does not serve the request, like Apache
             // Kafka.
             if (e.reason() == CommandException.Reason.FAILED && e.error() == null) {
-                return List.of();
+                return new DescribeScramSaltsResponse();
             }
             throw e;
         }

@@ -1,15 +1,19 @@
 package io.rowlock.broker.security;
 
+import static io.rowlock.broker.cluster.image.FieldType.LONG;
 import static io.rowlock.broker.cluster.image.FieldType.TEXT;
 
 import io.rowlock.broker.cluster.image.EntryEditor;
 import io.rowlock.broker.cluster.image.EntryKind;
 import io.rowlock.broker.cluster.image.Layout;
+import io.rowlock.broker.security.acl.Acl;
+import io.rowlock.broker.security.acl.AclSet;
+import java.time.Duration;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,31 +22,76 @@ import org.jspecify.annotations.Nullable;
  */
 public final class OrphanedRights {
 
-    private static final Layout<String> USER = Layout.of("user", TEXT);
+    /** Terraform and Strimzi replace a credential by deleting it and creating it again. */
+    private static final Duration REPLACEMENT_TIME = Duration.ofMinutes(5);
+
+    /** Who has changed a user through Kafka's API, and when. */
+    public record Author(String principal, long wallMillis) {
+        /** For a change that is no part of a replacement. */
+        public static final Author NONE = new Author("", 0);
+
+        private boolean continues(Author deletion) {
+            return !equals(NONE)
+                    && principal.equals(deletion.principal)
+                    && Math.abs(wallMillis - deletion.wallMillis) < REPLACEMENT_TIME.toMillis();
+        }
+    }
+
+    private record Deletion(String user, Author author) {}
+
+    private static final Layout<Deletion> DELETION = Layout.of(f -> new Deletion(
+            f.field("user", TEXT, Deletion::user),
+            new Author(
+                    f.field("deletedBy", TEXT, deletion -> deletion.author().principal()),
+                    f.field("deletedAt", LONG, deletion -> deletion.author().wallMillis()))));
 
     public static final EntryKind<OrphanedRights> KIND = new EntryKind<>("orphaned-right", OrphanedRights::new);
 
-    private final Map<String, Set<List<String>>> byUser = new HashMap<>();
+    private final Map<String, Map<List<String>, Author>> byUser = new HashMap<>();
 
     private OrphanedRights(Map<List<String>, List<String>> rows) {
-        rows.forEach((key, user) -> byUser.computeIfAbsent(USER.decode(user), any -> new HashSet<>())
-                .add(key));
+        rows.forEach((key, value) -> {
+            Deletion deletion = DELETION.decode(value);
+            byUser.computeIfAbsent(deletion.user(), any -> new HashMap<>()).put(key, deletion.author());
+        });
     }
 
     /** @param users by the keys of their ACLs and quotas */
-    public static void add(EntryEditor entries, Map<List<String>, String> users) {
+    public static void add(EntryEditor entries, Map<List<String>, String> users, Author author) {
         Map<List<String>, List<String>> put = new HashMap<>();
-        users.forEach((key, user) -> put.put(key, USER.encode(user)));
+        users.forEach((key, user) -> put.put(key, DELETION.encode(new Deletion(user, author))));
         entries.update(KIND, put, Set.of());
     }
 
-    /** Call it with the keys of all ACLs and quotas that a client deletes or grants. */
+    /** Call it with the keys of all ACLs and quotas that a client or a link deletes or grants. */
     public static void resolve(EntryEditor entries, Set<List<String>> keys) {
         entries.update(KIND, Map.of(), keys);
     }
 
-    public Set<List<String>> of(String user) {
-        return Set.copyOf(byUser.getOrDefault(user, Set.of()));
+    /** Gives the users all that was left under their names. */
+    public static void handOver(EntryEditor entries, Set<String> users) {
+        OrphanedRights orphans = entries.get(KIND);
+        resolve(
+                entries,
+                users.stream()
+                        .flatMap(user -> orphans.recorded(user).keySet().stream())
+                        .collect(Collectors.toSet()));
+    }
+
+    private Map<List<String>, Author> recorded(String user) {
+        return byUser.getOrDefault(user, Map.of());
+    }
+
+    /** Omits the ACLs that a link still copies, because its source decides about them. They count once the link is deleted. */
+    public List<List<String>> of(String user, AclSet acls) {
+        return recorded(user).keySet().stream()
+                .filter(key -> !(Acl.isKey(key) && acls.isCopied(Acl.fromKey(key))))
+                .toList();
+    }
+
+    /** Whether the author has just deleted the user, so that creating it only replaces its credential. */
+    public boolean isReplacedBy(String user, Author author) {
+        return recorded(user).values().stream().allMatch(author::continues);
     }
 
     /**
@@ -50,8 +99,9 @@ public final class OrphanedRights {
      *
      * @param resolved the keys that the same transaction deletes or grants
      */
-    public @Nullable String problem(String user, Set<List<String>> resolved) {
-        long left = of(user).stream().filter(key -> !resolved.contains(key)).count();
+    public @Nullable String problem(String user, AclSet acls, Set<List<String>> resolved) {
+        long left =
+                of(user, acls).stream().filter(key -> !resolved.contains(key)).count();
         return left == 0
                 ? null
                 : "A new user " + user + " would inherit " + left + (left == 1 ? " ACL or quota" : " ACLs or quotas")

@@ -116,8 +116,8 @@ class AccessEndsTest {
                         .statusCode())
                 .isEqualTo(401);
         try (Admin admin = node.admin()) {
-            assertThatThrownBy(() -> Rights.createUser(admin, "dora", PASSWORD))
-                    .hasStackTraceContaining("would inherit 1 ACL");
+            String dora = "{\"name\":\"dora\",\"password\":\"new\"}";
+            assertThat(send(ADMIN, "POST", "/api/v1/users", dora).body()).contains("would inherit 1 ACL");
             Rights.revoke(admin, List.of(read("dora", topic)));
             Rights.createUser(admin, "dora", PASSWORD);
         }

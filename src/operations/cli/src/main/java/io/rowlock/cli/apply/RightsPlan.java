@@ -27,6 +27,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -39,6 +40,7 @@ final class RightsPlan {
     private final AdminSession session;
     private final ApplyDeclarationsRequest request;
     private final Map<String, byte[]> passwords;
+    private final Map<List<Object>, ScramSalt> salts;
     private final ApplyDeclarationsResponse planned;
 
     /**
@@ -53,7 +55,7 @@ final class RightsPlan {
             Map<String, byte[]> passwords) {
         this.session = session;
         this.passwords = passwords;
-        Map<List<Object>, ScramSalt> salts = storedSalts();
+        this.salts = storedSalts();
         this.request = request.setTopics(
                         declared.topics().stream().map(Declarations.Topic::name).toList())
                 .setDeletedTopics(deletedTopics)
@@ -115,13 +117,23 @@ final class RightsPlan {
 
     /** Fails if the revision has become stale, or if the changes are no longer the planned ones. */
     void execute() {
-        // The stored salts only serve the comparison. A new password gets new ones.
+        // A new password gets new salts. A mechanism that already has the password keeps its salt, and so its
+        // connections.
         Set<String> changed = users(ChangeAction.UPDATE);
         send(request.setValidateOnly(false)
                 .setPlanChecksum(planned.planChecksum())
                 .setUsers(request.users().stream()
-                        .map(user -> changed.contains(user.name()) ? user(user.name(), Map.of()) : user)
+                        .map(user ->
+                                changed.contains(user.name()) ? user(user.name(), matchingSalts(user.name())) : user)
                         .toList()));
+    }
+
+    private Map<List<Object>, ScramSalt> matchingSalts(String user) {
+        Set<Byte> matching = Users.mechanismsWith(session, user, Objects.requireNonNull(passwords.get(user)));
+        return salts.entrySet().stream()
+                .filter(salt -> salt.getValue().user().equals(user)
+                        && matching.contains(salt.getValue().mechanism()))
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
     private ApplyDeclarationsResponse send(ApplyDeclarationsRequest message) {

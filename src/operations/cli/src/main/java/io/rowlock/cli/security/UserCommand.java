@@ -51,7 +51,9 @@ public final class UserCommand extends ClientCommand {
             @Parameters(paramLabel = "NAME", description = "The user.") String name,
             @Option(names = "--keep-rights", description = "Keep the ACLs and quotas of a deleted user of this name.")
                     boolean keepsRights,
-            @Option(names = "--reset-rights", description = "First delete all ALLOW ACLs and quotas of this name.")
+            @Option(
+                            names = "--reset-rights",
+                            description = "Delete the ALLOW ACLs and quotas of a deleted user of this name.")
                     boolean resetsRights) {
         return run(session -> {
             if (keepsRights && resetsRights) {
@@ -60,7 +62,7 @@ public final class UserCommand extends ClientCommand {
             Users.requireAbsent(session, name);
             byte[] password = readPassword(name);
             if (keepsRights || resetsRights) {
-                UserRights rights = UserRights.of(session, name);
+                UserRights rights = UserRights.leftBy(session, name);
                 if (keepsRights) {
                     rights.grantAgain(session);
                 } else {
@@ -70,7 +72,7 @@ public final class UserCommand extends ClientCommand {
                         + Output.count(rights.acls().size(), "ACL") + " and "
                         + Output.count(rights.quotas().size(), "quota") + " of " + name + ".");
             }
-            Users.setPassword(session, name, password);
+            Users.create(session, name, password);
             output().done(new Row().with("user", name), "Created the user " + name + ".");
         });
     }

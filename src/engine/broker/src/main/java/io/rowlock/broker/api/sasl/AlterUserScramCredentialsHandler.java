@@ -7,8 +7,10 @@ import io.rowlock.broker.api.RequestContext;
 import io.rowlock.broker.cluster.image.EntryEditor;
 import io.rowlock.broker.cluster.store.MetadataStore;
 import io.rowlock.broker.security.AuditLog;
+import io.rowlock.broker.security.OrphanedRights;
 import io.rowlock.broker.security.acl.Administrators;
 import io.rowlock.broker.security.sasl.ScramChanges;
+import io.rowlock.ports.Clock;
 import io.rowlock.protocol.ApiKey;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.AlterUserScramCredentialsRequest;
@@ -26,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A salted password of the wrong length returns {@code UNACCEPTABLE_CREDENTIAL}, because no login could match it.
  * Kafka stores it.
  */
-record AlterUserScramCredentialsHandler(MetadataStore store, MetadataUpdates updates, LockoutGuard guard)
+record AlterUserScramCredentialsHandler(MetadataStore store, MetadataUpdates updates, LockoutGuard guard, Clock clock)
         implements ApiHandler<AlterUserScramCredentialsRequest, AlterUserScramCredentialsResponse> {
 
     private static final int MAX_CHANGES = 10_000;
@@ -40,7 +42,8 @@ record AlterUserScramCredentialsHandler(MetadataStore store, MetadataUpdates upd
             reply.accept(error(request, ErrorCode.POLICY_VIOLATION, "More than " + MAX_CHANGES + " changes."));
             return;
         }
-        ScramChanges changes = new ScramChanges();
+        ScramChanges changes =
+                new ScramChanges(new OrphanedRights.Author(context.principal().toString(), clock.wallMillis()));
         request.deletions().forEach(one -> changes.delete(one.name(), one.mechanism()));
         request.upsertions()
                 .forEach(one -> changes.upsert(

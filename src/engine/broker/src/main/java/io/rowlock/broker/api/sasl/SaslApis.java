@@ -55,7 +55,7 @@ public final class SaslApis {
         apis.serve(
                 ApiKey.ALTER_USER_SCRAM_CREDENTIALS,
                 AuthorizationRule.cluster(AclOperation.ALTER, AlterUserScramCredentialsHandler::denied),
-                new AlterUserScramCredentialsHandler(store, updates, guard),
+                new AlterUserScramCredentialsHandler(store, updates, guard, authenticator.clock()),
                 ListenerKind.CLIENT);
     }
 }

@@ -95,9 +95,9 @@ public final class AclSet {
         return all;
     }
 
-    /** Whether a link has copied the ACL, and so follows its source. */
+    /** Whether a link that still exists has copied the ACL, so that it follows the source. */
     public boolean isCopied(Acl acl) {
-        return linksByAcl.containsKey(acl);
+        return !linksByAcl.getOrDefault(acl, List.of()).stream().allMatch(CopiedAcls::isReleased);
     }
 
     /** Describes each ACL that cannot match, in alphabetical order. */
@@ -105,7 +105,7 @@ public final class AclSet {
         List<String> known = ineffective;
         if (known == null) {
             known = all.stream()
-                    .flatMap(acl -> Stream.ofNullable(acl.mismatch()).map(why -> acl + " has no effect. " + why))
+                    .flatMap(acl -> Stream.ofNullable(acl.mismatch()).map(why -> acl + " matches no request. " + why))
                     .sorted()
                     .toList();
             ineffective = known;

@@ -1,6 +1,7 @@
 package io.rowlock.broker.security.acl;
 
 import io.rowlock.broker.cluster.image.EntryEditor;
+import io.rowlock.broker.security.OrphanedRights;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -8,12 +9,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
  * The ACLs that one link has copied. Each stored ACL lists the links that copied it, and is removed with the last of them. An ACL
  * without a link belongs to this cluster, and no link changes it.
  */
 public record CopiedAcls(String link) {
+
+    private static final String RELEASED = "/released";
 
     private record Change(Map<List<String>, List<String>> put, Set<List<String>> removed, List<Acl> affected) {}
 
@@ -43,6 +47,10 @@ public record CopiedAcls(String link) {
             return AclRules.tooMany(stored.all().size());
         }
         entries.update(AclSet.STORED, change.put(), change.removed());
+        OrphanedRights.resolve(entries, change.removed());
+        OrphanedRights.resolve(
+                entries,
+                wanted.stream().map(Acl::key).filter(change.put()::containsKey).collect(Collectors.toSet()));
         return AclRules.Result.changed(change.affected());
     }
 
@@ -64,7 +72,11 @@ public record CopiedAcls(String link) {
 
     /** No link can have this name. */
     private String released() {
-        return link + "/released";
+        return link + RELEASED;
+    }
+
+    static boolean isReleased(String link) {
+        return link.endsWith(RELEASED);
     }
 
     private Change change(AclSet stored, Set<Acl> wanted) {

@@ -207,12 +207,14 @@ public final class DeclarationPlan {
     private void planPasswords() {
         OrphanedRights orphans = stored.get(OrphanedRights.KIND);
         for (String user : declared.users()) {
-            String problem = orphans.problem(user, resolved);
+            String problem = orphans.problem(user, stored.get(AclSet.STORED), resolved);
             if (problem != null) {
                 reject(ErrorCode.POLICY_VIOLATION, problem);
             }
         }
-        writes.add(entries -> OrphanedRights.resolve(entries, resolved));
+        // A file may still declare the rights of a user that was deleted. Only declaring the user too grants them
+        // again.
+        writes.add(entries -> OrphanedRights.handOver(entries, declared.users()));
         writes.add(declared.passwords()::applyTo);
     }
 
@@ -234,8 +236,13 @@ public final class DeclarationPlan {
             reject(ErrorCode.POLICY_VIOLATION, Administrators.LOCKOUT);
         }
         resolved.addAll(put.keySet());
-        resolved.addAll(ownership.lost());
+        resolve(ownership.lost());
         writes.add(entries -> entries.update(AclSet.STORED, put, ownership.lost()));
+    }
+
+    private void resolve(Set<List<String>> deleted) {
+        resolved.addAll(deleted);
+        writes.add(entries -> OrphanedRights.resolve(entries, deleted));
     }
 
     /** A user who may only describe the cluster can make a plan, even if no administrator has a password. */
@@ -264,9 +271,9 @@ public final class DeclarationPlan {
             changes.add(Change.of(before == null ? RELEASE : DELETE, quota, before));
             alterations.add(new ClientQuotas.Alteration(quota.entity(), Map.of(), Set.of(quota.key())));
         }
-        resolved.addAll(ownership.lost());
+        resolve(ownership.lost());
         checkLimit(quotas.size(), ClientQuotas.MAX_QUOTAS, "quotas");
-        writes.add(entries -> ClientQuotas.alter(entries, alterations, false));
+        writes.add(entries -> ClientQuotas.write(entries, alterations));
     }
 
     /** The client changes topics and subjects itself. One that is no longer declared only loses its owner. */

@@ -73,8 +73,6 @@ public record ClientQuotas(Map<QuotaEntity, Map<QuotaKey, Double>> byEntity) {
     public static boolean alter(EntryEditor entries, List<Alteration> alterations, boolean validateOnly) {
         Map<QuotaEntity, Map<QuotaKey, Double>> current = entries.get(KIND).byEntity;
         int count = current.values().stream().mapToInt(Map::size).sum();
-        Map<List<String>, List<String>> put = new HashMap<>();
-        Set<List<String>> removed = new HashSet<>();
         for (Alteration alteration : alterations) {
             QuotaEntity entity = alteration.entity();
             Set<QuotaKey> before = current.getOrDefault(entity, Map.of()).keySet();
@@ -82,15 +80,26 @@ public record ClientQuotas(Map<QuotaEntity, Map<QuotaKey, Double>> byEntity) {
             after.removeAll(alteration.removed());
             after.addAll(alteration.values().keySet());
             count += after.size() - before.size();
+        }
+        if (count <= MAX_QUOTAS && !validateOnly) {
+            OrphanedRights.resolve(entries, write(entries, alterations));
+        }
+        return count <= MAX_QUOTAS;
+    }
+
+    /** For a caller that checks the limit and resolves {@link OrphanedRights} itself. Returns the keys that it has set or removed. */
+    public static Set<List<String>> write(EntryEditor entries, List<Alteration> alterations) {
+        Map<List<String>, List<String>> put = new HashMap<>();
+        Set<List<String>> removed = new HashSet<>();
+        for (Alteration alteration : alterations) {
+            QuotaEntity entity = alteration.entity();
             alteration.removed().forEach(key -> removed.add(rowKey(entity, key)));
             alteration.values().forEach((key, value) -> put.put(rowKey(entity, key), VALUE.encode(value)));
         }
-        if (count <= MAX_QUOTAS && !validateOnly) {
-            entries.update(KIND, put, removed);
-            OrphanedRights.resolve(entries, put.keySet());
-            OrphanedRights.resolve(entries, removed);
-        }
-        return count <= MAX_QUOTAS;
+        entries.update(KIND, put, removed);
+        Set<List<String>> keys = new HashSet<>(removed);
+        keys.addAll(put.keySet());
+        return keys;
     }
 
     /** The key of a quota's entry. */

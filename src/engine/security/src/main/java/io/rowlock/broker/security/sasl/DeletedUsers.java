@@ -32,7 +32,8 @@ final class DeletedUsers {
         return entries.get(SUPER_USERS).contains(List.of(user));
     }
 
-    static void record(EntryEditor entries, Set<String> users, Administrators administrators) {
+    static void record(
+            EntryEditor entries, Set<String> users, Administrators administrators, OrphanedRights.Author author) {
         TokenRules.removeOfUsers(entries, users);
         // A node of release 5bdda9de would not resolve the orphans that it deletes or grants.
         if (users.isEmpty() || !entries.get(FeatureLevels.FINALIZED).isEnabled(Feature.SAFE_DEFAULTS)) {
@@ -44,8 +45,8 @@ final class DeletedUsers {
                         .filter(administrators::isSuperUser)
                         .collect(Collectors.toMap(user -> List.of(user), user -> List.of())),
                 Set.of());
-        OrphanedRights.add(entries, acls(entries.get(AclSet.STORED), users));
-        OrphanedRights.add(entries, quotas(entries.get(ClientQuotas.KIND), users));
+        OrphanedRights.add(entries, acls(entries.get(AclSet.STORED), users), author);
+        OrphanedRights.add(entries, quotas(entries.get(ClientQuotas.KIND), users), author);
     }
 
     /** A new user may inherit a DENY. The ACLs for all users are not those of a user who is named {@code *}. */
@@ -56,7 +57,7 @@ final class DeletedUsers {
         Map<List<String>, String> left = new HashMap<>();
         for (Acl acl : stored.all()) {
             String user = names.get(acl.principal());
-            if (user != null && acl.permission() == Permission.ALLOW && !stored.isCopied(acl)) {
+            if (user != null && acl.permission() == Permission.ALLOW) {
                 left.put(acl.key(), user);
             }
         }

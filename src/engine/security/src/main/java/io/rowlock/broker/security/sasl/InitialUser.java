@@ -10,6 +10,7 @@ import io.rowlock.ports.SecureBytes;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.sasl.ScramAlgorithm;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 
 /** A user that a broker creates at its start, with both SCRAM mechanisms. */
@@ -59,7 +60,7 @@ public record InitialUser(String name, String password) {
                     "An administrator has deleted it. To bring it back, run rowlock user create. If no administrator can"
                             + " log in, set rowlock.security.admin.username to a new name.");
         }
-        OrphanedRights.resolve(entries, entries.get(OrphanedRights.KIND).of(name));
+        OrphanedRights.handOver(entries, Set.of(name));
         return changes.applyTo(entries);
     }
 

@@ -54,6 +54,16 @@ public final class ScramChanges {
     }
 
     private final Map<String, Change> byUser = new LinkedHashMap<>();
+    private final OrphanedRights.Author author;
+
+    public ScramChanges() {
+        this(OrphanedRights.Author.NONE);
+    }
+
+    /** For Kafka's API, in which an author can replace a credential by deleting it and creating it again. */
+    public ScramChanges(OrphanedRights.Author author) {
+        this.author = author;
+    }
 
     public void delete(String user, byte mechanism) {
         Change change = byUser.computeIfAbsent(user, any -> new Change());
@@ -158,17 +168,23 @@ public final class ScramChanges {
         int count = users.names().size();
         Map<List<String>, List<String>> put = new HashMap<>();
         Set<List<String>> removed = new HashSet<>();
+        Set<String> createdUsers = new HashSet<>();
         Set<String> deletedUsers = new HashSet<>();
         Map<String, Result> results = new LinkedHashMap<>();
         for (Map.Entry<String, Change> entry : byUser.entrySet()) {
             String user = entry.getKey();
             Change change = entry.getValue();
             Set<ScramAlgorithm> existing = users.credentials(user).keySet();
-            Result result = enabled ? decide(change, existing, count, orphans.problem(user, Set.of())) : FEATURE_OFF;
+            String inheritance = orphans.isReplacedBy(user, author)
+                    ? null
+                    : orphans.problem(user, entries.get(AclSet.STORED), Set.of());
+            Result result = enabled ? decide(change, existing, count, inheritance) : FEATURE_OFF;
             results.put(user, result);
             if (result.error() == ErrorCode.NONE) {
                 count += existing.isEmpty() ? 1 : change.deleted.equals(existing) ? -1 : 0;
-                if (!existing.isEmpty() && change.deleted.equals(existing)) {
+                if (existing.isEmpty()) {
+                    createdUsers.add(user);
+                } else if (change.deleted.equals(existing)) {
                     deletedUsers.add(user);
                 }
                 change.deleted.forEach(algorithm -> removed.add(ScramUsers.key(user, algorithm)));
@@ -179,7 +195,8 @@ public final class ScramChanges {
             Decoys.createKeyIfMissing(entries);
         }
         entries.update(ScramUsers.KIND, put, removed);
-        DeletedUsers.record(entries, deletedUsers, administrators);
+        OrphanedRights.handOver(entries, createdUsers);
+        DeletedUsers.record(entries, deletedUsers, administrators, author);
         return results;
     }
 

@@ -47,7 +47,7 @@ public final class UserRoutes {
 
     private static CreatedName create(Call call, NewUser user) {
         Users.requireAbsent(call.session(), user.name());
-        Users.setPassword(call.session(), user.name(), user.password().getBytes(UTF_8));
+        Users.create(call.session(), user.name(), user.password().getBytes(UTF_8));
         return new CreatedName(user.name());
     }
 
