@@ -207,9 +207,9 @@ public class RowlockApplication implements QuarkusApplication {
                             + ", ready after " + (clock.wallMillis() - launch.begunAtMillis()) + " ms)");
         }
 
-        /** A browser cannot open the address that stands for all addresses. */
+        /** A browser cannot open the address that stands for all addresses, and a certificate rarely names 127.0.0.1. */
         private String consoleAddress() {
-            String host = httpHost().matches("0\\.0\\.0\\.0|::") ? "localhost" : httpHost();
+            String host = httpHost().matches("0\\.0\\.0\\.0|::|127\\.0\\.0\\.1") ? "localhost" : httpHost();
             return httpAddress(host, launch.settings().http().transport().needsTls()) + "/";
         }
 

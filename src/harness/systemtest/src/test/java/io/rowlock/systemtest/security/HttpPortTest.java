@@ -128,7 +128,7 @@ class HttpPortTest {
         for (int port : List.of(node.httpPort(), node.httpsPort())) {
             assertThatThrownBy(() -> new Socket("127.0.0.2", port).close()).isInstanceOf(ConnectException.class);
         }
-        assertThat(node.standardOutput()).contains("console on https://127.0.0.1:" + node.httpsPort() + "/");
+        assertThat(node.standardOutput()).contains("console on https://localhost:" + node.httpsPort() + "/");
     }
 
     @ParameterizedTest

@@ -207,7 +207,13 @@ class OidcLoginTest {
         assertThat(send(request(1, "/api/v1/topics").header("Authorization", basic))
                         .statusCode())
                 .isEqualTo(200);
-        for (String path : List.of("/q/health/live", "/q/metrics", "/")) {
+        assertThat(send(request(1, "/q/metrics").header("Cookie", "q_session=forged; q_auth=forged"))
+                        .statusCode())
+                .isEqualTo(200);
+        assertThat(send(request(1, "/q/metrics").header("Authorization", "Bearer forged"))
+                        .statusCode())
+                .isEqualTo(401);
+        for (String path : List.of("/q/health/live", "/")) {
             assertThat(send(request(1, path)
                                     .header("Authorization", "Bearer forged")
                                     .header("Cookie", "q_session=forged; q_auth=forged"))
