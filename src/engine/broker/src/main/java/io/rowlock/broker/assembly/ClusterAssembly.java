@@ -98,7 +98,7 @@ public final class ClusterAssembly implements FeatureAssembly {
                         image,
                         node.staticSettings(),
                         node.partitions(),
-                        holds,
+                        holds::firstHeld,
                         node.clock(),
                         node.requestReaders()));
         apis.serve(

@@ -12,7 +12,7 @@ import io.rowlock.broker.cluster.store.ConfigResource;
 import io.rowlock.broker.config.BrokerOverrides;
 import io.rowlock.broker.config.BrokerSettings;
 import io.rowlock.broker.config.TopicSettings;
-import io.rowlock.broker.lag.RetentionHolds;
+import io.rowlock.broker.config.topic.RetentionConsumers;
 import io.rowlock.broker.partition.Partition;
 import io.rowlock.broker.partition.ReplicaManager;
 import io.rowlock.ports.Clock;
@@ -28,6 +28,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -40,7 +41,7 @@ public record PreviewConfigsHandler(
         Supplier<MetadataImage> image,
         BrokerSettings staticSettings,
         ReplicaManager partitions,
-        RetentionHolds holds,
+        BiFunction<TopicInfo, RetentionConsumers, CompletionStage<ToLongFunction<Partition>>> firstHeld,
         Clock clock,
         Executor readers)
         implements ApiHandler<PreviewConfigsRequest, PreviewConfigsResponse> {
@@ -127,7 +128,7 @@ public record PreviewConfigsHandler(
             if (change.canDelete() && !LinkedTopic.isLinked(topic.configs())) {
                 CompletionStage<ToLongFunction<Partition>> held =
                         topic.partitions().stream().anyMatch(info -> info.leader() == self)
-                                ? holds.firstHeld(topic, change.after().retentionConsumers())
+                                ? firstHeld.apply(topic, change.after().retentionConsumers())
                                 : CompletableFuture.completedFuture(partition -> Long.MAX_VALUE);
                 topic.partitions().stream()
                         .filter(selected)
