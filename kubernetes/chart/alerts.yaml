@@ -118,7 +118,7 @@ groups:
         for: 15m
         labels: {severity: warning}
         annotations:
-          summary: "The certificate of listener {{ $labels.listener_name }} on {{ $labels.instance }} expires in less than 7 days"
+          summary: "A certificate for {{ $labels.listener_name }} on {{ $labels.instance }} expires in less than 7 days; rowlock doctor names it"
       - alert: RowlockRecordsRefused
         expr: sum by (instance, error) (rate(rowlock_request_errors_total{api="Produce",error=~"NOT_ENOUGH_REPLICAS.*|KAFKA_STORAGE_ERROR|REQUEST_TIMED_OUT"}[5m])) > 0
         for: 5m

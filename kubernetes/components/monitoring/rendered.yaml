@@ -152,8 +152,8 @@ spec:
         severity: warning
     - alert: RowlockCertificateExpiresSoon
       annotations:
-        summary: The certificate of listener {{ $labels.listener_name }} on {{ $labels.instance
-          }} expires in less than 7 days
+        summary: A certificate for {{ $labels.listener_name }} on {{ $labels.instance
+          }} expires in less than 7 days; rowlock doctor names it
       expr: rowlock_certificate_expiry_timestamp_seconds - time() < 7 * 86400
       for: 15m
       labels:
