@@ -17,8 +17,8 @@ public final class AclMismatch {
     /** Also matches the no-break and zero-width spaces of pasted text. */
     private static final Pattern OUTER_SPACES = Pattern.compile("\\A[\\s\\p{Z}\\p{Cf}]+|[\\s\\p{Z}\\p{Cf}]+\\z");
 
-    /** The registry authorizes its subjects as topics, and their names have fewer rules. */
-    private static final Pattern TOPIC_OR_SUBJECT = Pattern.compile("\\P{Cc}{1,512}");
+    /** The registry authorizes its subjects as topics, and those are also named after types and files. A list or a pattern is a mistake. */
+    private static final Pattern TOPIC_OR_SUBJECT = Pattern.compile("[^\\p{Cc}\\p{Z},*]{1,512}");
 
     /** A certificate's name has no space after its commas. */
     private static final Pattern SPACED_NAME = Pattern.compile("[A-Z]+=.*[^\\\\], +[A-Z]+=.*");
@@ -90,7 +90,7 @@ public final class AclMismatch {
         }
         return type != ResourceType.TOPIC || TOPIC_OR_SUBJECT.matcher(name).matches()
                 ? null
-                : subject + "fits no topic or subject. Use at most 512 characters, and no control characters.";
+                : subject + "fits no topic. Name one topic or prefix of at most 512 characters, without *, commas or spaces.";
     }
 
     /** Within a name, a * is legal, as in CN=*.example.com. */

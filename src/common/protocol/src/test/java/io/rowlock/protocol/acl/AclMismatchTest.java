@@ -24,6 +24,8 @@ class AclMismatchTest {
             TOPIC   | PREFIXED | *       | User:ops       | *               | READ  | is no wildcard
             TOPIC   | LITERAL  | *-dlq   | User:ops       | *               | READ  | Use a prefix
             TOPIC   | LITERAL  | a\tb    | User:ops       | *               | READ  | fits no topic
+            TOPIC   | LITERAL  | a,b     | User:ops       | *               | READ  | fits no topic
+            TOPIC   | LITERAL  | a.*.v1  | User:ops       | *               | READ  | fits no topic
             GROUP   | LITERAL  | 'a '    | User:ops       | *               | READ  | space at its start or end
             USER    | LITERAL  | ada     | User:ops       | *               | ALL   | has no type
             USER    | LITERAL  | User:*  | User:ops       | *               | ALL   | is no wildcard
