@@ -224,7 +224,10 @@ class RedriveTest extends OnOneNode {
                 letter.formatted(now - 1000, origin),
                 letter.formatted(now - 1001, origin + "," + header("__dlq.errors.timestamp", Long.toString(now))));
 
-        JsonNode skipped = api.post(letters + "/redrive", "{'all':true}").get("skippedRecords");
+        // Without a database, the time of the topic's creation is unknown.
+        JsonNode skipped = ApiClient.serve(fixture, 1, Map.of())
+                .post(letters + "/redrive", "{'all':true}")
+                .get("skippedRecords");
 
         assertThat(skipped.findValuesAsText("offset")).containsExactly("0");
         assertThat(skipped.at("/0/reason").asText()).contains("newer than the dead letter");
