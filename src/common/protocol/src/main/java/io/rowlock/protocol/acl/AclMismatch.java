@@ -90,7 +90,8 @@ public final class AclMismatch {
         }
         return type != ResourceType.TOPIC || TOPIC_OR_SUBJECT.matcher(name).matches()
                 ? null
-                : subject + "fits no topic. Name one topic or prefix of at most 512 characters, without *, commas or spaces.";
+                : subject
+                        + "fits no topic. Name one topic or prefix of at most 512 characters, without *, commas or spaces.";
     }
 
     /** Within a name, a * is legal, as in CN=*.example.com. */
