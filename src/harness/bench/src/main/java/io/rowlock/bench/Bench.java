@@ -10,6 +10,7 @@ import io.rowlock.bench.comparison.Tuning;
 import io.rowlock.bench.failover.DamageBenchmark;
 import io.rowlock.bench.failover.FailoverBenchmark;
 import io.rowlock.bench.failover.SickDiskBenchmark;
+import io.rowlock.bench.latency.LatencyBenchmark;
 import io.rowlock.bench.link.LinkBenchmark;
 import io.rowlock.bench.micro.HotPathBenchmark;
 import io.rowlock.bench.outbox.InboxBenchmark;
@@ -62,6 +63,7 @@ public final class Bench {
                 case "compact" -> CompactionBenchmark.run(rest);
                 case "failover" -> FailoverBenchmark.run(rest);
                 case "groups" -> IdleGroupsBenchmark.run(rest);
+                case "latency" -> LatencyBenchmark.run(rest);
                 case "link" -> LinkBenchmark.run(rest);
                 case "outbox" -> OutboxBenchmark.run(rest);
                 case "partitions" -> PartitionScaleBenchmark.run(rest);
@@ -97,6 +99,7 @@ public final class Bench {
         return String.join(
                 "\n",
                 ComparisonOptions.USAGE,
+                LatencyBenchmark.USAGE,
                 ReleaseBenchmark.USAGE,
                 Tuning.USAGE,
                 OffsetTableBenchmark.USAGE,

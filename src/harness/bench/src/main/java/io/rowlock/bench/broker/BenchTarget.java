@@ -108,11 +108,7 @@ public record BenchTarget(
         // The nodes pay for their probes, but a demotion would leave a run with fewer replicas.
         cluster.nodes().forEach(node -> node.set(RowlockCluster.DEMOTION + "disk.latency.ms", "600000"));
         cluster.nodes().forEach(variant::applyTo);
-        return withDisk(each, cluster.nodes(), () -> {
-            cluster.start();
-            return new BenchTarget(
-                    "Rowlock", cluster.nodes(), () -> cluster.postgres().process(), MIN_ISR_2, cluster::close);
-        });
+        return withDisk(each, cluster.nodes(), () -> started(cluster));
     }
 
     private static BenchTarget installed(Path home, List<String> jvmOptions) {
@@ -203,6 +199,27 @@ public record BenchTarget(
         return started(node);
     }
 
+    /** @param brokerSettings under Kafka's names */
+    public static BenchTarget rowlock(String caseName, int nodes, Path jar, Map<String, String> brokerSettings) {
+        Map<String, String> settings = new HashMap<>();
+        brokerSettings.forEach((key, value) -> settings.put("rowlock.broker." + key, value));
+        Path home = freshHome(caseName + "-rowlock");
+        if (nodes == 1) {
+            RowlockProcess node = RowlockProcess.in(home, LaunchMode.SAME_HEAP.heap(), settings);
+            node.useJar(jar);
+            return started(node);
+        }
+        RowlockCluster cluster = RowlockCluster.direct(home, nodes, LaunchMode.SAME_HEAP.heap(), id -> settings);
+        cluster.nodes().forEach(node -> node.useJar(jar));
+        return started(cluster);
+    }
+
+    private static BenchTarget started(RowlockCluster cluster) {
+        cluster.start();
+        return new BenchTarget(
+                "Rowlock", cluster.nodes(), () -> cluster.postgres().process(), MIN_ISR_2, cluster::close);
+    }
+
     /** Starts the brokers, with slow syncs if the case has them. A cluster's PostgreSQL, which no record waits for, keeps its speed. */
     private static BenchTarget withDisk(
             BenchCase each, List<? extends ServerProcess> servers, Supplier<BenchTarget> start) {
@@ -230,10 +247,19 @@ public record BenchTarget(
     }
 
     public static BenchTarget kafka(String caseName) {
-        return started(
-                "Kafka",
-                KafkaProcess.in(freshHome(caseName + "-Kafka"), LaunchMode.KAFKA_HEAP, KAFKA_SETTINGS),
-                Map.of());
+        return kafka(caseName, 1, Map.of());
+    }
+
+    public static BenchTarget kafka(String caseName, int nodes, Map<String, String> brokerSettings) {
+        Map<String, String> settings = new HashMap<>(KAFKA_SETTINGS);
+        settings.putAll(brokerSettings);
+        Path home = freshHome(caseName + "-Kafka");
+        if (nodes == 1) {
+            return started("Kafka", KafkaProcess.in(home, LaunchMode.KAFKA_HEAP, settings), Map.of());
+        }
+        KafkaCluster cluster = KafkaCluster.in(home, nodes, LaunchMode.KAFKA_HEAP, settings);
+        cluster.start();
+        return new BenchTarget("Kafka", cluster.nodes(), Optional::empty, MIN_ISR_2, cluster::close);
     }
 
     private static BenchTarget started(String name, KafkaProcess broker, Map<String, String> topicConfigs) {

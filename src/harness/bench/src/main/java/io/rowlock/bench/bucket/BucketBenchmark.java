@@ -3,6 +3,7 @@ package io.rowlock.bench.bucket;
 import io.rowlock.bench.broker.BenchTarget;
 import io.rowlock.bench.broker.LaunchMode;
 import io.rowlock.bench.cli.NumberOptions;
+import io.rowlock.bench.client.Latencies;
 import io.rowlock.bench.client.OpenLoop;
 import io.rowlock.bench.report.Spread;
 import io.rowlock.systemtest.process.RowlockCluster;
@@ -18,7 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.HdrHistogram.Histogram;
 import org.apache.kafka.clients.admin.Admin;
 
 /** Compares nodes with and without a bucket on a local S3 server. */
@@ -78,12 +78,11 @@ public final class BucketBenchmark {
     /** The median of three runs, after a warm-up. */
     private static double p99Millis(BenchTarget target, int records) {
         target.createTopic("writes", 12);
-        List<Histogram> runs = Stream.generate(
+        List<Latencies> runs = Stream.generate(
                         () -> OpenLoop.latencies(target.bootstrap(), "writes", RATE, records / 6, records, 1))
                 .limit(4)
                 .toList();
-        return Spread.of(runs.subList(1, 4), run -> run.getValueAtPercentile(99) / 1e6)
-                .median();
+        return Spread.of(runs.subList(1, 4), run -> run.millisAt(99)).median();
     }
 
     private BenchTarget start(String name, Map<String, String> own) {

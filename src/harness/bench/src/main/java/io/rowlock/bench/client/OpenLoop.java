@@ -11,7 +11,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
-import org.HdrHistogram.Histogram;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -25,7 +24,7 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A load client that measures end-to-end latency from a Kafka producer to consumers in the same process. Each record
+ * A load client that measures the latency from a Kafka producer to consumers in the same process, or to the acknowledgement. Each record
  * carries its scheduled send time instead of the actual one, which avoids coordinated omission.
  */
 public final class OpenLoop {
@@ -38,21 +37,21 @@ public final class OpenLoop {
     private final String bootstrap;
     private final String topic;
     private final long nanosBetween;
-    private final int warmUp;
     private final int records;
+    private final Latencies latencies;
     private final AtomicReference<@Nullable Exception> sendFailure = new AtomicReference<>();
 
     private OpenLoop(String bootstrap, String topic, int rate, int warmUp, int records) {
         this.bootstrap = bootstrap;
         this.topic = topic;
         this.nanosBetween = 1_000_000_000L / rate;
-        this.warmUp = warmUp;
         this.records = records;
+        this.latencies = new Latencies(rate, warmUp, records);
     }
 
     /** @param arguments bootstrap servers, topic, records per second, how many are not counted, records in all, consumers */
     public static void main(String... arguments) {
-        Histogram latencies = latencies(
+        Latencies latencies = latencies(
                 arguments[0],
                 arguments[1],
                 Integer.parseInt(arguments[2]),
@@ -61,13 +60,17 @@ public final class OpenLoop {
                 Integer.parseInt(arguments[5]));
         StringBuilder line = new StringBuilder("latencies in ms:");
         for (double percentile : PERCENTILES) {
-            line.append(' ').append(latencies.getValueAtPercentile(percentile) / 1e6);
+            line.append(' ').append(latencies.millisAt(percentile));
         }
         System.out.println(line);
     }
 
-    /** Runs the clients in this JVM, and returns the latencies in nanoseconds of all but the first {@code warmUp} records. */
-    public static Histogram latencies(
+    /**
+     * Runs the clients in this JVM, and returns the latencies of all but the first {@code warmUp} records.
+     *
+     * @param consumers with 0, a latency ends with the acknowledgement
+     */
+    public static Latencies latencies(
             String bootstrap, String topic, int rate, int warmUp, int records, int consumers) {
         try {
             return new OpenLoop(bootstrap, topic, rate, warmUp, records).run(consumers);
@@ -79,36 +82,32 @@ public final class OpenLoop {
         }
     }
 
-    private Histogram run(int consumers) throws InterruptedException, ExecutionException {
-        ExecutorService threads = Executors.newFixedThreadPool(consumers);
+    private Latencies run(int consumers) throws InterruptedException, ExecutionException {
+        ExecutorService threads = Executors.newCachedThreadPool();
         try {
-            List<Future<Histogram>> readers = new ArrayList<>();
+            List<Future<?>> readers = new ArrayList<>();
             for (int i = 0; i < consumers; i++) {
                 Consumer<byte[], byte[]> consumer = consumer();
                 readers.add(threads.submit(() -> read(consumer)));
             }
-            send();
-            Histogram all = histogram();
-            for (Future<Histogram> each : readers) {
-                all.add(each.get());
+            send(consumers == 0);
+            for (Future<?> each : readers) {
+                each.get();
             }
-            return all;
+            return latencies;
         } finally {
             threads.shutdownNow();
         }
     }
 
-    private static Histogram histogram() {
-        return new Histogram(3);
-    }
-
-    private void send() throws ExecutionException {
+    private void send(boolean timesAcks) throws ExecutionException {
         Map<String, Object> config = Map.of("bootstrap.servers", bootstrap, "acks", "all", "client.id", CLIENT_ID);
         try (Producer<byte[], byte[]> producer =
                 new KafkaProducer<>(config, new ByteArraySerializer(), new ByteArraySerializer())) {
             producer.partitionsFor(topic);
             long begin = System.nanoTime();
             for (int i = 0; i < records; i++) {
+                int record = i;
                 long due = begin + i * nanosBetween;
                 for (long left = due - System.nanoTime(); left > 0; left = due - System.nanoTime()) {
                     LockSupport.parkNanos(left);
@@ -118,6 +117,8 @@ public final class OpenLoop {
                 Future<RecordMetadata> unused = producer.send(new ProducerRecord<>(topic, value), (metadata, e) -> {
                     if (e != null) {
                         sendFailure.set(e);
+                    } else if (timesAcks) {
+                        latencies.add(record, System.nanoTime() - due);
                     }
                 });
             }
@@ -142,17 +143,14 @@ public final class OpenLoop {
         return consumer;
     }
 
-    private Histogram read(Consumer<byte[], byte[]> from) {
-        Histogram latencies = histogram();
+    private void read(Consumer<byte[], byte[]> from) {
         try (Consumer<byte[], byte[]> consumer = from) {
             long lastReceived = System.nanoTime();
             for (int read = 0; read < records; ) {
                 for (ConsumerRecord<byte[], byte[]> record : consumer.poll(Duration.ofSeconds(1))) {
                     lastReceived = System.nanoTime();
                     ByteBuffer value = ByteBuffer.wrap(record.value());
-                    if (value.getInt() >= warmUp) {
-                        latencies.recordValue(lastReceived - value.getLong());
-                    }
+                    latencies.add(value.getInt(), lastReceived - value.getLong());
                     read++;
                 }
                 if (System.nanoTime() - lastReceived > TIMEOUT.toNanos()) {
@@ -161,6 +159,5 @@ public final class OpenLoop {
                 }
             }
         }
-        return latencies;
     }
 }

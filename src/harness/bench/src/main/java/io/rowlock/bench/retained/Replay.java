@@ -56,8 +56,7 @@ public final class Replay {
     /** The tail's end-to-end p99 in milliseconds. */
     public double p99() {
         return OpenLoop.latencies(target.bootstrap(), TAIL, RATE, RATE, 4 * RATE, 1)
-                        .getValueAtPercentile(99)
-                / 1e6;
+                .millisAt(99);
     }
 
     /** Reads the old records from the disk again and again, and returns the MB per second. */

@@ -64,8 +64,7 @@ public final class TerabytesBenchmark {
             measureSeeks(target.bootstrap());
             IntToDoubleFunction p99 =
                     run -> OpenLoop.latencies(target.bootstrap(), PARTITION.topic(), RATE, RATE, 3 * RATE, 1)
-                                    .getValueAtPercentile(99)
-                            / 1e6;
+                            .millisAt(99);
             // This warms the node up.
             OpenLoop.latencies(target.bootstrap(), PARTITION.topic(), RATE, 0, 10 * RATE, 1);
             record("end-to-end p99 at 5,000 records/s, ms", RUNS, p99);

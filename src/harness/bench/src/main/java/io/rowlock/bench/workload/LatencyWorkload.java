@@ -1,9 +1,9 @@
 package io.rowlock.bench.workload;
 
 import io.rowlock.bench.broker.BenchTarget;
+import io.rowlock.bench.client.Latencies;
 import io.rowlock.bench.client.OpenLoop;
 import java.util.List;
-import org.HdrHistogram.Histogram;
 
 /**
  * Measures the end-to-end latency from one producer to one consumer with {@link OpenLoop}.
@@ -26,8 +26,8 @@ record LatencyWorkload(int rate, int partitions) implements WarmClientWorkload {
 
     @Override
     public double[] run(BenchTarget target, String topic, double scale) {
-        Histogram nanos = OpenLoop.latencies(
+        Latencies latencies = OpenLoop.latencies(
                 target.bootstrap(), topic, rate, rate, rate + BenchWorkload.scaled(rate * SECONDS, scale), 1);
-        return new double[] {nanos.getValueAtPercentile(99) / 1e6, nanos.getValueAtPercentile(50) / 1e6};
+        return new double[] {latencies.millisAt(99), latencies.millisAt(50)};
     }
 }
