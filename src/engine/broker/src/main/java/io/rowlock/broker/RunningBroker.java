@@ -313,6 +313,14 @@ public final class RunningBroker {
         @Override
         public CompletionStage<?> openClientListeners() {
             watch.start();
+            if (hasPeerListener()) {
+                new HungNodeMonitor(
+                                watch,
+                                broker::shouldDisconnectClients,
+                                reject -> clientListeners.forEach(listener -> listener.setRejecting(reject)),
+                                gate.guard(ports.scheduler()))
+                        .start();
+            }
             return Stages.supply(Runnable::run, () -> {
                 for (ListenerAddress client : clients) {
                     clientListeners.add(open(broker.listener(dependencies.vertx(), client)));

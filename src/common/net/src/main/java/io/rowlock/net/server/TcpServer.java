@@ -43,6 +43,7 @@ public final class TcpServer {
     private final @Nullable TlsAcceptor tls;
     private final Function<ServerConnection, RequestHandler> handlers;
     private final Set<ServerConnection> connections = ConcurrentHashMap.newKeySet();
+    private final AcceptedSockets accepted = new AcceptedSockets();
     private final CompletableFuture<Void> drained = new CompletableFuture<>();
 
     private volatile @Nullable Channel listening;
@@ -116,6 +117,7 @@ public final class TcpServer {
                 .setTcpKeepAlive(true)
                 .setReuseAddress(true);
         return VertxInternals.serverBootstrap(vertx, settings.eventLoops(), options)
+                .handler(accepted)
                 .childOption(ChannelOption.ALLOCATOR, shared.allocator())
                 .childHandler(initializer());
     }
@@ -186,6 +188,11 @@ public final class TcpServer {
     /** Closes all open connections, even with requests in flight, and keeps listening. */
     public void closeConnections() {
         connections.forEach(ServerConnection::close);
+    }
+
+    /** While this is true, the server ends every connection at once, even if its event loop hangs. */
+    public void setRejecting(boolean reject) {
+        accepted.setRejecting(reject);
     }
 
     /**

@@ -81,6 +81,11 @@ public final class KafkaListener {
         server.closeConnections();
     }
 
+    /** See {@link TcpServer#setRejecting}. */
+    public void setRejecting(boolean reject) {
+        server.setRejecting(reject);
+    }
+
     /**
      * Stops accepting connections and requests, and waits up to {@code limit} for the responses in flight. Completes
      * when all connections are closed and the port is free.

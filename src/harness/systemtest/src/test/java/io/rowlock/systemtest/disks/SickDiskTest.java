@@ -50,7 +50,11 @@ class SickDiskTest {
     @Test
     @LongTier
     void hungWrites() {
-        whileSick(SickDisk.HANG, SickDisk.HANG, topic -> cluster.awaitDeposed(1));
+        whileSick(SickDisk.HANG, SickDisk.HANG, topic -> {
+            cluster.awaitDeposed(1);
+            Wait.until(
+                    "node 1 rejects clients", () -> cluster.node(1).output().contains("Rejecting client connections"));
+        });
     }
 
     @Test
