@@ -12,7 +12,7 @@ import java.util.concurrent.Executor;
  * @param shortTimers schedules delays of a few milliseconds, preferably on the calling thread
  * @param syncs runs blocking file syncs
  * @param journal commits the journal; dedicated, so that no file sync delays a commit
- * @param journalUpkeep creates the journal's files and runs its checkpoints
+ * @param journalUpkeep creates the journal's files, runs its checkpoints and writes segments back
  * @param disk opens, closes, recovers and removes logs
  * @param readers reads data that is no longer in the page cache
  * @param validators decompresses, validates and recompresses produced batches; sized for CPU-bound work

@@ -8,10 +8,10 @@ import io.rowlock.broker.metrics.BrokerMetrics;
 import io.rowlock.broker.metrics.MetricSink;
 import io.rowlock.broker.partition.metrics.ReplicaMetrics;
 import io.rowlock.broker.partition.storage.JournalCommitter;
+import io.rowlock.broker.partition.storage.WriteBackPacer;
 import io.rowlock.log.directory.LogDirectory;
 import io.rowlock.log.journal.Journal;
 import io.rowlock.log.journal.JournalStats;
-import io.rowlock.ports.Clock;
 
 /** Connects the data directory's journal to the broker's threads, its feature level and its metrics. */
 final class JournalService {
@@ -20,10 +20,23 @@ final class JournalService {
     private final JournalCommitter committer;
 
     JournalService(
-            BrokerConfig config, Clock clock, BrokerThreads threads, LogDirectory directory, ReplicaMetrics metrics) {
+            BrokerConfig config,
+            BrokerPorts ports,
+            BrokerThreads threads,
+            LogDirectory directory,
+            ReplicaMetrics metrics) {
         this.journal = directory.configureJournal(config.journal(), config.diskReserveBytes(), threads.journalUpkeep());
+        WriteBackPacer writeBack = new WriteBackPacer(
+                directory.environment().fileHandles(),
+                config.journal().writeBackBytes(),
+                threads.journalUpkeep(),
+                ports.clock(),
+                ports.scheduler());
         this.committer =
-                new JournalCommitter(journal, threads.journal(), clock, threads.shortTimers(), metrics::recordSync);
+                new JournalCommitter(journal, threads.journal(), ports.clock(), threads.shortTimers(), nanos -> {
+                    metrics.recordSync(nanos);
+                    writeBack.onCommit(nanos);
+                });
     }
 
     JournalCommitter committer() {

@@ -102,7 +102,7 @@ public final class PartitionServices {
                 new PartitionLogManager(directory, threads.disk(), config.diskThreads(), producers, openingProgress);
         ReplicaMetrics metrics = new ReplicaMetrics();
         this.replays = new ReplayPacer(clock, metrics::writeLoad, directory.disk()::bytesReadFromDisks);
-        this.journal = new JournalService(config, clock, threads, directory, metrics);
+        this.journal = new JournalService(config, ports, threads, directory, metrics);
         List<PartitionOwner> owners = threads.owners().stream()
                 .map(owner -> new PartitionOwner(owner, clock, scheduler, threads.shortTimers(), journal.committer()))
                 .toList();

@@ -24,6 +24,9 @@ import java.nio.file.Path;
  */
 final class CleanedSegmentWriter implements CleanedBatches, Closeable {
 
+    /** The journal's sync would wait for one sync of the whole segment, and so would every producer. */
+    static final int SYNC_INTERVAL_BYTES = 1 << 20;
+
     private final LogEnvironment environment;
     private final Disk disk;
     private final Path directory;
@@ -37,6 +40,7 @@ final class CleanedSegmentWriter implements CleanedBatches, Closeable {
 
     private TransactionIndexEntries aborted = TransactionIndexEntries.EMPTY;
     private int size;
+    private int syncedBytes;
     private int bytesSinceIndexEntry;
     private long maxTimestamp = RecordBatch.NO_TIMESTAMP;
     private int maxTimestampOffset;
@@ -90,6 +94,10 @@ final class CleanedSegmentWriter implements CleanedBatches, Closeable {
     private void flush() throws IOException {
         file.write(size - buffer.readableBytes(), buffer.nioBuffer());
         buffer.clear();
+        if (size - syncedBytes >= SYNC_INTERVAL_BYTES) {
+            file.sync();
+            syncedBytes = size;
+        }
     }
 
     /** The bytes appended so far. */

@@ -2,6 +2,7 @@ package io.rowlock.log.file;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,6 +48,8 @@ public final class FileHandleCache {
     /** Includes handles that are being opened, and those of deleted files that still have readers. Guarded by this. */
     private int open;
 
+    private final LongAdder writtenBytes = new LongAdder();
+
     /** @param max at least 1 */
     public FileHandleCache(int max) {
         if (max < 1) {
@@ -67,13 +70,23 @@ public final class FileHandleCache {
         return open;
     }
 
+    /** The bytes that were written to all segment files so far. */
+    public long writtenBytes() {
+        return writtenBytes.sum();
+    }
+
+    void onWritten(long bytes) {
+        writtenBytes.add(bytes);
+    }
+
+    /** The files whose handle is open, without deleted ones. Every file with unsynced writes is among them. */
+    public synchronized List<SegmentFile> openFiles() {
+        return List.copyOf(files);
+    }
+
     /** Closes the handles that were unused since the last call and need no sync. May block on the disk. */
     public void closeIdle() {
-        List<SegmentFile> all;
-        synchronized (this) {
-            all = List.copyOf(files);
-        }
-        for (SegmentFile file : all) {
+        for (SegmentFile file : openFiles()) {
             if (file.checkIdle()) {
                 file.tryClose(false);
             }

@@ -29,6 +29,7 @@ public final class SegmentFile implements DiskFile {
     private static final VarHandle USERS = field("users", int.class);
     private static final VarHandle REFERENCES = field("references", int.class);
     private static final VarHandle WRITES = field("writes", int.class);
+    private static final VarHandle WRITTEN_BYTES = field("writtenBytes", long.class);
 
     private final Disk disk;
     private final FileHandleCache fileHandles;
@@ -57,6 +58,11 @@ public final class SegmentFile implements DiskFile {
     private volatile int writes;
 
     private volatile int syncedWrites;
+
+    /** The bytes of all writes. {@link #syncedBytes} counts those that a sync has covered. */
+    private volatile long writtenBytes;
+
+    private volatile long syncedBytes;
     private volatile @Nullable IOException syncFailure;
 
     /** The position from which a truncation has invalidated the bytes, or is about to. */
@@ -213,7 +219,13 @@ public final class SegmentFile implements DiskFile {
         DiskFile open = acquireHandle(true);
         try {
             requireNoFailedSync();
+            long bytes = 0;
+            for (ByteBuffer buffer : buffers) {
+                bytes += buffer.remaining();
+            }
             open.write(position, buffers);
+            WRITTEN_BYTES.getAndAdd(this, bytes);
+            fileHandles.onWritten(bytes);
         } finally {
             countWrite();
             releaseHandle();
@@ -304,6 +316,7 @@ public final class SegmentFile implements DiskFile {
         synchronized (syncLock) {
             requireNoFailedSync();
             int covered = writes;
+            long coveredBytes = writtenBytes;
             try {
                 SyncFailureMarker.sync(disk, path, open);
             } catch (IOException e) {
@@ -311,6 +324,7 @@ public final class SegmentFile implements DiskFile {
                 throw e;
             }
             syncedWrites = covered;
+            syncedBytes = coveredBytes;
         }
     }
 
@@ -431,6 +445,11 @@ public final class SegmentFile implements DiskFile {
      */
     public boolean isUnsynced() {
         return writes != syncedWrites && syncFailure == null;
+    }
+
+    /** About how much the next sync must write. It is 0 after a failed sync. */
+    public long unsyncedBytes() {
+        return isUnsynced() ? writtenBytes - syncedBytes : 0;
     }
 
     /**

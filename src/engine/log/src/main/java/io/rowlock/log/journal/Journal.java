@@ -32,8 +32,8 @@ public final class Journal {
     /** The number of segments that a checkpoint syncs at once. */
     static final int CHECKPOINT_THREADS = 4;
 
-    /** The threads that checkpoints and the creation of files can use. */
-    public static final int UPKEEP_THREADS = CHECKPOINT_THREADS + 1;
+    /** The threads that checkpoints, the creation of files and the write-back of segments can use. */
+    public static final int UPKEEP_THREADS = CHECKPOINT_THREADS + 2;
 
     private static final int IDLE_CHECKPOINT_DIVISOR = 16;
 

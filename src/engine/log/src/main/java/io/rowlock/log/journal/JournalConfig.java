@@ -13,6 +13,7 @@ public record JournalConfig(long bytes, long appendBytesMax) {
     private static final int FILE_BYTES_MAX = 16 << 20;
     private static final int GROUP_BYTES_MAX = 4 << 20;
     private static final int FILES_MIN = 4;
+    private static final int WRITE_BACKS_PER_FILE = 16;
     private static final int BYTES_MIN = FILES_MIN * 4 * JournalFile.BLOCK_BYTES;
 
     public JournalConfig {
@@ -23,6 +24,11 @@ public record JournalConfig(long bytes, long appendBytesMax) {
 
     int fileBytes() {
         return wholeBlocks(Math.min(FILE_BYTES_MAX, bytes / FILES_MIN));
+    }
+
+    /** How much the node lets a segment collect before it writes the segment back. It is 1 MiB, unless the journal is tiny. */
+    public int writeBackBytes() {
+        return fileBytes() / WRITE_BACKS_PER_FILE;
     }
 
     long filesMax() {

@@ -402,7 +402,7 @@ class PartitionLifecycleTest {
             sim.syncs.remove().run();
             sim.owner.runAll();
         }
-        sim.pass(CHECKPOINT_INTERVAL);
+        sim.pass(CHECKPOINT_INTERVAL.plusSeconds(1));
         assertThat(sim.syncs).hasSize(2);
         Runnable first = sim.syncs.remove();
         Runnable second = sim.syncs.remove();

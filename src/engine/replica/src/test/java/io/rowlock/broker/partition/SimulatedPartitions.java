@@ -398,7 +398,7 @@ public final class SimulatedPartitions {
                 .allSatisfy(append -> assertThat(append.records.refCnt()).isZero());
     }
 
-    String recoveryPoints() throws IOException {
+    public String recoveryPoints() throws IOException {
         try {
             return new String(disk.readAll(ROOT.resolve("recovery-point-offset-checkpoint")), StandardCharsets.UTF_8);
         } catch (NoSuchFileException none) {

@@ -12,14 +12,13 @@ import io.rowlock.ports.Scheduler;
 import io.rowlock.ports.async.OutageLogger;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Periodically checkpoints each log's recovery point and high watermark, so that recovery after a crash scans only
@@ -30,6 +29,9 @@ public final class Checkpointer {
     private static final System.Logger LOG = System.getLogger(Checkpointer.class.getName());
 
     private static final Checkpoint NOTHING = new Checkpoint(0, 0, 0, 0);
+
+    /** The time between the syncs of a round. */
+    static final Duration STEP = Duration.ofMillis(20);
 
     private final ReplicaManager partitions;
     private final PartitionLogManager logs;
@@ -74,12 +76,7 @@ public final class Checkpointer {
         List<Partition> all = partitions.all().toList();
         written.keySet().retainAll(all.stream().map(Partition::key).collect(Collectors.toSet()));
         Map<PartitionKey, Checkpoint> checkpoints = new ConcurrentHashMap<>();
-        AtomicInteger missing = new AtomicInteger(1);
-        Runnable onResult = () -> {
-            if (missing.decrementAndGet() == 0) {
-                diskPool.execute(() -> finishRound(checkpoints));
-            }
-        };
+        List<Partition> unsynced = new ArrayList<>();
         for (Partition partition : all) {
             PartitionView view = partition.view();
             LogSnapshot log = view.snapshot();
@@ -89,13 +86,12 @@ public final class Checkpointer {
                         .execute(partition, () -> partition.maintenance().releaseIndexesIfIdle());
             }
             if (log != null && needsCheckpointSync(partition, log)) {
-                missing.incrementAndGet();
-                requestCheckpoint(partition, checkpoints, onResult);
+                unsynced.add(partition);
             } else if (log != null && hasAdvanced(partition.key(), log.checkpoint(view.highWatermark()))) {
                 checkpoints.put(partition.key(), log.checkpoint(view.highWatermark()));
             }
         }
-        onResult.run();
+        new Round(unsynced, checkpoints).requestFrom(0);
     }
 
     /**
@@ -115,22 +111,63 @@ public final class Checkpointer {
                 || checkpoint.highWatermark() > before.highWatermark();
     }
 
-    private static void requestCheckpoint(
-            Partition partition, Map<PartitionKey, Checkpoint> checkpoints, Runnable onResult) {
-        Consumer<@Nullable Checkpoint> callback = checkpoint -> {
-            if (checkpoint != null) {
-                checkpoints.put(partition.key(), checkpoint);
-            }
-            onResult.run();
-        };
-        partition.owner().execute(partition, () -> partition.maintenance().checkpoint(callback));
-    }
+    /**
+     * Spreads the syncs over up to half of the interval. A thousand partitions would otherwise make three thousand syncs at once, and
+     * the journal's would wait behind them.
+     */
+    private final class Round {
+        private final List<Partition> unsynced;
+        private final Map<PartitionKey, Checkpoint> checkpoints;
+        private final int perStep;
 
-    private void finishRound(Map<PartitionKey, Checkpoint> checkpoints) {
-        write(checkpoints);
-        logs.checkpointJournalSoon();
-        logs.closeIdleFiles();
-        scheduler.schedule(interval, this::runRound);
+        /** Counts the results that are missing, and one more until all are requested. */
+        private final AtomicInteger missing;
+
+        Round(List<Partition> unsynced, Map<PartitionKey, Checkpoint> checkpoints) {
+            this.unsynced = unsynced;
+            this.checkpoints = checkpoints;
+            this.perStep = 1 + (int) (unsynced.size() / Math.max(1, interval.dividedBy(STEP) / 2));
+            this.missing = new AtomicInteger(unsynced.size() + 1);
+        }
+
+        void requestFrom(int first) {
+            int end = Math.min(unsynced.size(), first + perStep);
+            for (Partition partition : unsynced.subList(first, end)) {
+                partition
+                        .owner()
+                        .execute(
+                                partition,
+                                () -> partition.maintenance().checkpoint(checkpoint -> {
+                                    if (checkpoint != null) {
+                                        checkpoints.put(partition.key(), checkpoint);
+                                    }
+                                    countDown();
+                                }));
+            }
+            if (end == unsynced.size()) {
+                countDown();
+            } else {
+                scheduler.schedule(STEP, () -> {
+                    if (!stopped) {
+                        requestFrom(end);
+                    }
+                });
+            }
+        }
+
+        private void countDown() {
+            if (missing.decrementAndGet() == 0) {
+                diskPool.execute(this::finish);
+            }
+        }
+
+        private void finish() {
+            write(checkpoints);
+            logs.checkpointJournalSoon();
+            logs.closeIdleFiles();
+            Duration spread = STEP.multipliedBy(Math.max(0, unsynced.size() - 1) / perStep);
+            scheduler.schedule(interval.minus(spread), Checkpointer.this::runRound);
+        }
     }
 
     private void write(Map<PartitionKey, Checkpoint> checkpoints) {
