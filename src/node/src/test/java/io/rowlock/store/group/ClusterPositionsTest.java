@@ -21,6 +21,8 @@ import io.rowlock.broker.cluster.store.NewTopic;
 import io.rowlock.broker.cluster.store.NodeRegistration;
 import io.rowlock.broker.cluster.store.PartitionProgress;
 import io.rowlock.broker.cluster.store.RegistrationResult.Registered;
+import io.rowlock.broker.cluster.undo.DeletedName;
+import io.rowlock.broker.cluster.undo.TopicStart;
 import io.rowlock.broker.config.broker.OffsetRetention;
 import io.rowlock.broker.coordinator.store.group.CommittedOffset;
 import io.rowlock.broker.coordinator.store.group.CommittedOffsetQuery;
@@ -377,7 +379,24 @@ class ClusterPositionsTest extends ConsumeContract {
     }
 
     @Test
-    void onlyTheLibrariesGroupsGetOffsetsInARecreatedTopic() {
+    void aStockGroupGetsOffsetsInAContinuedTopicAndStillExpires() {
+        commit(offset(KEY, 5, false));
+        query("UPDATE rowlock.committed_offset SET committed_at = committed_at - interval '3 days'");
+        DeletedName name = new DeletedName("t", TOPIC, 0, 0, new TopicStart(1, List.of(9L)), false, 2, 1, Map.of());
+        Wait.result(metadata.deleteTopics(List.of(TOPIC), List.of(name)));
+        assertThat(Wait.result(groups.expireOffsets(held, OffsetRetention.of(Duration.ZERO))))
+                .isEmpty();
+
+        Wait.result(metadata.createTopics(
+                List.of(new NewTopic(UUID.randomUUID(), "t", false, List.of(List.of(1)), Map.of()))));
+
+        assertThat(query("SELECT concat_ws(' ', group_id, committed_offset, committed_at < now() - interval '2 days')"
+                        + " FROM rowlock.committed_offset"))
+                .isEqualTo("g 9 t");
+    }
+
+    @Test
+    void onlyTheLibrariesGroupsGetOffsetsInATopicThatStartsAgain() {
         commit(
                 offset(new OffsetKey("stock", TOPIC, 0), 5, false),
                 new OffsetCommit(KEY, 5, -1, LibraryOffsets.KEEP, null));

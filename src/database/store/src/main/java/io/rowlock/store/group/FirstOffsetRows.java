@@ -51,19 +51,21 @@ public final class FirstOffsetRows {
         """;
 
     private static final String REMEMBER = READERS + """
-        INSERT INTO rowlock.former_reader
-        SELECT t.name, group_id, mark FROM reader JOIN rowlock.topic AS t USING (topic_id) JOIN rowlock.consumer_group AS g USING (group_id)
-        WHERE mark <> '' FOR KEY SHARE OF g
-        ON CONFLICT (topic, group_id) DO UPDATE SET metadata = excluded.metadata, deleted_at = excluded.deleted_at
+        INSERT INTO rowlock.former_reader (topic, group_id, metadata, committed_at)
+        SELECT t.name, group_id, mark, CASE WHEN mark = '' THEN reader.committed_at END
+        FROM reader JOIN rowlock.topic AS t USING (topic_id) JOIN rowlock.consumer_group AS g USING (group_id)
+        WHERE mark <> '' OR topic_id = ANY (?) FOR KEY SHARE OF g
+        ON CONFLICT (topic, group_id) DO UPDATE
+        SET metadata = excluded.metadata, deleted_at = excluded.deleted_at, committed_at = excluded.committed_at
         """;
 
     private static final String INHERIT = """
         WITH reader AS (
             DELETE FROM rowlock.former_reader AS r USING rowlock.topic AS t WHERE t.topic_id = ANY (?) AND r.topic = t.name
-            RETURNING r.group_id, t.topic_id, r.metadata
+            RETURNING r.group_id, t.topic_id, r.metadata, r.committed_at
         )
         INSERT INTO rowlock.committed_offset (group_id, topic_id, partition_index, committed_offset, leader_epoch, metadata, committed_at)
-        SELECT group_id, topic_id, partition_index, first_offset, -1, metadata, statement_timestamp()
+        SELECT group_id, topic_id, partition_index, first_offset, -1, metadata, coalesce(committed_at, statement_timestamp())
         FROM unnest(?::uuid[], ?::integer[], ?::bigint[]) AS p (topic_id, partition_index, first_offset) JOIN reader USING (topic_id)
         """;
 
@@ -85,9 +87,12 @@ public final class FirstOffsetRows {
         sql.update(EXTEND, columns(firstOffsets));
     }
 
-    /** Call it in the transaction that deletes the topics, before it does. */
-    public static void rememberReaders(Sql sql, Set<UUID> topicIds) {
-        sql.update(REMEMBER, Sql.column("uuid", topicIds));
+    /**
+     * Call it in the transaction that deletes the topics, before it does. It remembers the groups of stock clients only for the topics
+     * whose successors continue their offsets.
+     */
+    public static void rememberReaders(Sql sql, Set<UUID> topicIds, Set<UUID> continued) {
+        sql.update(REMEMBER, Sql.parameters(Sql.column("uuid", topicIds), Sql.column("uuid", continued)));
     }
 
     /** For new topics. */

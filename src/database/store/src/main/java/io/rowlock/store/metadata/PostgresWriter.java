@@ -189,7 +189,7 @@ record PostgresWriter(Sql sql, MetadataTransaction tx, NodeTable nodeTable) impl
     @Override
     public void write(TopicsDeleted change) {
         DeletedOffsetRows.keep(sql, change.topicIds());
-        FirstOffsetRows.rememberReaders(sql, change.topicIds());
+        FirstOffsetRows.rememberReaders(sql, change.topicIds(), change.continued());
         sql.update(DELETE_TOPICS, Sql.column("uuid", change.topicIds()));
     }
 

@@ -2,6 +2,7 @@ package io.rowlock.systemtest.records;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.rowlock.systemtest.Clients;
 import io.rowlock.systemtest.Proves;
@@ -22,6 +23,7 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
@@ -204,7 +206,6 @@ class RecreatedTopicTest {
                     "the committed offset is gone",
                     () -> Clients.committed(admin, group).isEmpty());
             recreate(topic, first);
-            assertThat(Clients.committed(admin, group)).isEmpty();
             send(topic, "new", 5);
             List<ConsumerRecord<byte[], byte[]>> records = Clients.pollCount(consumer, 5);
             assertThat(records)
@@ -214,6 +215,32 @@ class RecreatedTopicTest {
             assertThat(records).extracting(record -> record.offset() - start).containsExactly(0L, 1L, 2L, 3L, 4L);
             consumer.commitSync();
             assertThat(Clients.committed(admin, group)).containsEntry(new TopicPartition(topic, 0), start + 5);
+        }
+    }
+
+    /** In Apache Kafka, the group starts at the end of the new topic. */
+    @Test
+    void aStoppedGroupAtItsDefaultsMissesNoRecordOfTheNewTopic() {
+        assumeTrue(Target.current() != Target.KAFKA);
+        String topic = Clients.topic(server, "stopped", 1, Map.of());
+        Uuid first = idOf(topic);
+        String group = Clients.uniqueName("stopped");
+        send(topic, "old", 10);
+        Clients.done(
+                admin.alterConsumerGroupOffsets(group, Map.of(new TopicPartition(topic, 0), new OffsetAndMetadata(10)))
+                        .all());
+
+        delete(topic);
+        recreate(topic, first);
+        send(topic, "new", 30);
+
+        try (Consumer<byte[], byte[]> consumer =
+                Clients.consumer(server, Map.of("group.id", group, "auto.offset.reset", "latest"))) {
+            consumer.subscribe(List.of(topic));
+            assertThat(Clients.pollCount(consumer, 30))
+                    .extracting(record -> new String(record.value(), UTF_8))
+                    .hasSize(30)
+                    .containsOnly("new");
         }
     }
 

@@ -107,7 +107,7 @@ public sealed interface MetadataChange {
     }
 
     /** Also deletes their partitions, configs and committed offsets. A store may keep the offsets of a {@code PendingDeletion}. */
-    record TopicsDeleted(Set<UUID> topicIds) implements MetadataChange {
+    record TopicsDeleted(Set<UUID> topicIds, Set<UUID> continued) implements MetadataChange {
         @Override
         public void writeTo(MetadataWriter writer) {
             writer.write(this);
@@ -206,7 +206,7 @@ public sealed interface MetadataChange {
         }
     }
 
-    /** Gives the first offsets of new topics to the groups of Rowlock's libraries that read deleted topics of those names. */
+    /** Gives the first offsets of new topics to the groups that read deleted topics of those names. */
     record OffsetsInherited(Map<PartitionId, Long> firstOffsets) implements MetadataChange {
         @Override
         public void writeTo(MetadataWriter writer) {

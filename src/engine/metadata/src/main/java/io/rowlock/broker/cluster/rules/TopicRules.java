@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Creates, grows and deletes topics. Each topic of a call succeeds or fails by itself. */
@@ -149,7 +150,11 @@ final class TopicRules {
             }
         }
         if (!existing.isEmpty()) {
-            tx.add(new TopicsDeleted(Set.copyOf(existing)));
+            Set<UUID> continued = names.stream()
+                    .filter(each -> !each.next().equals(TopicStart.ZERO))
+                    .map(DeletedName::formerId)
+                    .collect(Collectors.toUnmodifiableSet());
+            tx.add(new TopicsDeleted(Set.copyOf(existing), continued));
         }
         if (!names.isEmpty()) {
             List<DeletedName> deleted = names.stream()
