@@ -152,9 +152,7 @@ public enum StateKind {
             kept(
                     "Each group with offsets in the topic gets the first offsets of the new partitions.",
                     ADDED_PARTITIONS),
-            reset(
-                    "Deleted with the topic. The groups of Rowlock's libraries start at the beginning of the new one.",
-                    RECREATED_TOPIC)),
+            reset("Deleted with the topic. Its groups start at the beginning of the new one.", RECREATED_TOPIC)),
     SHARE_OFFSETS(
             "progress of share groups",
             Map.of(),
@@ -279,7 +277,7 @@ public enum StateKind {
                     RIGHTS,
                     "orphaned-right",
                     RIGHTS,
-                    "deleted-super-user",
+                    "used-admin-name",
                     RIGHTS,
                     "ended-session",
                     RIGHTS,

@@ -23,13 +23,20 @@ import java.util.stream.Collectors;
 /** What happens when users lose their last credential. */
 final class DeletedUsers {
 
-    /** The names of deleted super users, which a node must not create again from its settings. */
-    private static final EntryKind<Set<List<String>>> SUPER_USERS = new EntryKind<>("deleted-super-user", Map::keySet);
+    /** The names that a node must not create from its settings: those that it has created once, and those of deleted super users. */
+    private static final EntryKind<Set<List<String>>> USED_NAMES = new EntryKind<>("used-admin-name", Map::keySet);
 
     private DeletedUsers() {}
 
     static boolean wasSuperUser(EntryEditor entries, String user) {
-        return entries.get(SUPER_USERS).contains(List.of(user));
+        return entries.get(USED_NAMES).contains(List.of(user));
+    }
+
+    /** For a user of the settings, who may be no super user any more when it is deleted. */
+    static void rememberSuperUser(EntryEditor entries, String user) {
+        if (entries.get(FeatureLevels.FINALIZED).isEnabled(Feature.SAFE_DEFAULTS)) {
+            entries.update(USED_NAMES, Map.of(List.of(user), List.of()), Set.of());
+        }
     }
 
     static void record(
@@ -40,7 +47,7 @@ final class DeletedUsers {
             return;
         }
         entries.update(
-                SUPER_USERS,
+                USED_NAMES,
                 users.stream()
                         .filter(administrators::isSuperUser)
                         .collect(Collectors.toMap(user -> List.of(user), user -> List.of())),

@@ -61,7 +61,11 @@ public record InitialUser(String name, String password) {
                             + " log in, set rowlock.security.admin.username to a new name.");
         }
         OrphanedRights.handOver(entries, Set.of(name));
-        return changes.applyTo(entries);
+        Map<String, ScramChanges.Result> results = changes.applyTo(entries);
+        if (!replaces && entries.get(ScramUsers.KIND).names().contains(name)) {
+            DeletedUsers.rememberSuperUser(entries, name);
+        }
+        return results;
     }
 
     private long report(Committed<Map<String, ScramChanges.Result>> done) {

@@ -79,6 +79,28 @@ class ScramChangesTest {
     }
 
     @Test
+    void anInitialUserStaysDeletedAlthoughItWasNoSuperUserAtItsDeletion() {
+        enableSecurity();
+        Wait.result(store.updateEntries(entries -> {
+            entries.update(
+                    FeatureLevels.FINALIZED,
+                    Map.of(List.of(Feature.SAFE_DEFAULTS.featureName()), List.of("1")),
+                    Set.of());
+            return true;
+        }));
+        Wait.result(new InitialUser("temp", "secret").createIfMissing(store));
+        ScramChanges deletion = new ScramChanges();
+        for (ScramAlgorithm algorithm : ScramAlgorithm.values()) {
+            deletion.delete("temp", algorithm.code());
+        }
+        assertThat(apply(deletion)).containsExactly(ErrorCode.NONE);
+
+        Wait.result(new InitialUser("temp", "secret").createIfMissing(store));
+
+        assertThat(read(ScramUsers.KIND).names()).isEmpty();
+    }
+
+    @Test
     void decoysResembleTheRealCredentialsAndTheirKeyNeverChanges() {
         enableSecurity();
         apply(upsert(new ScramChanges(), "alice"));
