@@ -83,7 +83,11 @@ final class Tables {
         return width[0] == 0 ? cell("-", out) : width[0];
     }
 
+    /** Quotes a text with an outer space, which would look like the padding. */
     private static Object text(@Nullable Object value) {
+        if (value instanceof String text && (text.startsWith(" ") || text.endsWith(" "))) {
+            return "'" + text + "'";
+        }
         return value instanceof Collection<?> values
                 ? values.stream().map(String::valueOf).collect(Collectors.joining(","))
                 : Objects.requireNonNullElse(value, "");

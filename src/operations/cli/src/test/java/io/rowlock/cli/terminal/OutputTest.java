@@ -9,6 +9,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -24,6 +25,14 @@ class OutputTest {
 
         assertThat(print(rows, true)).isEqualTo("[{\"a\":\"" + text + "\\n\",\"b\":null}]\n");
         assertThat(print(rows, false)).isEqualTo("A" + " ".repeat(20_004) + "B\n" + text + "\\n  -\n");
+    }
+
+    @Test
+    void anOuterSpaceShowsInATable() {
+        List<Row> rows = List.of(new Row().with("a", "User:ops ").with("b", "a b"));
+
+        assertThat(print(rows, false)).endsWith("\n'User:ops '  a b\n");
+        assertThat(print(rows, true)).isEqualTo("[{\"a\":\"User:ops \",\"b\":\"a b\"}]\n");
     }
 
     private static String print(List<Row> rows, boolean json) {
