@@ -182,7 +182,9 @@ final class LogAppender {
             throw new IllegalArgumentException("a batch of leader epoch " + batch.partitionLeaderEpoch()
                     + " must not follow one of " + epochs.latest());
         }
-        if (contents.active().shouldRoll(batch, contents.arrivals(), config, segmentJitterMillis, now)) {
+        ArrivalTimes arrivals = contents.arrivals();
+        long firstArrival = arrivals.of(contents.active().baseOffset());
+        if (contents.active().shouldRoll(batch, firstArrival, arrivals.latest(), config, segmentJitterMillis, now)) {
             beginSegment(nextSegmentBaseOffset(batch));
         }
         staged.add(contents.active(), batch.buffer());

@@ -8,7 +8,6 @@ import io.rowlock.http.HttpRoutes;
 import io.rowlock.http.OidcProvider;
 import io.rowlock.node.config.NodeSettings;
 import io.rowlock.node.oidc.QuarkusOidcProvider;
-import io.rowlock.node.prometheus.UnnamedMetrics;
 import io.vertx.core.Vertx;
 import io.vertx.ext.web.Router;
 import jakarta.annotation.Priority;
@@ -31,14 +30,14 @@ class HttpMount {
             Vertx vertx,
             @Any Instance<HttpFeature> features,
             Engine engine,
-            UnnamedMetrics unnamedMetrics,
+            PublicMetrics publicMetrics,
             Instance<HttpAuthenticator> authenticator) {
         NodeSettings settings = Rowlock.settings();
         if (settings != null) {
             OidcProvider oidc =
                     settings.oidc() == null ? null : new QuarkusOidcProvider(settings.oidc(), authenticator.get());
             HttpRoutes all = new HttpRoutes(
-                    vertx, settings.http(), features.stream().toList(), oidc, unnamedMetrics, engine::gateway);
+                    vertx, settings.http(), features.stream().toList(), oidc, publicMetrics, engine::gateway);
             router.route()
                     .order(RouteConstants.ROUTE_ORDER_UPLOAD_LIMIT - 1)
                     .handler(all)

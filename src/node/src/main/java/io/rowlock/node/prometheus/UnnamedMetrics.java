@@ -6,8 +6,8 @@ import io.prometheus.client.Collector.MetricFamilySamples;
 import io.prometheus.client.Collector.MetricFamilySamples.Sample;
 import io.prometheus.client.CollectorRegistry;
 import io.prometheus.client.exporter.common.TextFormat;
+import io.rowlock.node.boot.PublicMetrics;
 import io.rowlock.store.metrics.NodeMetrics;
-import io.vertx.core.Handler;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.ext.web.RoutingContext;
 import jakarta.inject.Singleton;
@@ -26,7 +26,7 @@ import java.util.function.DoubleBinaryOperator;
  * on them still fire. Thread-safe.
  */
 @Singleton
-public class UnnamedMetrics implements Handler<RoutingContext> {
+public class UnnamedMetrics implements PublicMetrics {
 
     private static final String HIDDEN = "(hidden)";
 

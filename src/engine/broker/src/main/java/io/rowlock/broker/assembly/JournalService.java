@@ -8,8 +8,8 @@ import io.rowlock.broker.metrics.BrokerMetrics;
 import io.rowlock.broker.metrics.MetricSink;
 import io.rowlock.broker.partition.metrics.ReplicaMetrics;
 import io.rowlock.broker.partition.storage.JournalCommitter;
-import io.rowlock.broker.partition.storage.WriteBackPacer;
 import io.rowlock.log.directory.LogDirectory;
+import io.rowlock.log.file.WriteBackPacer;
 import io.rowlock.log.journal.Journal;
 import io.rowlock.log.journal.JournalStats;
 

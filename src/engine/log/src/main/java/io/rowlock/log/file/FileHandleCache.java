@@ -71,7 +71,7 @@ public final class FileHandleCache {
     }
 
     /** The bytes that were written to all segment files so far. */
-    public long writtenBytes() {
+    long writtenBytes() {
         return writtenBytes.sum();
     }
 
@@ -80,7 +80,7 @@ public final class FileHandleCache {
     }
 
     /** The files whose handle is open, without deleted ones. Every file with unsynced writes is among them. */
-    public synchronized List<SegmentFile> openFiles() {
+    synchronized List<SegmentFile> openFiles() {
         return List.copyOf(files);
     }
 

@@ -448,7 +448,7 @@ public final class SegmentFile implements DiskFile {
     }
 
     /** About how much the next sync must write. It is 0 after a failed sync. */
-    public long unsyncedBytes() {
+    long unsyncedBytes() {
         return isUnsynced() ? writtenBytes - syncedBytes : 0;
     }
 

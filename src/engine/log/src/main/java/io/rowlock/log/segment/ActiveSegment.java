@@ -11,7 +11,6 @@ import io.rowlock.log.index.OffsetIndexEntries;
 import io.rowlock.log.index.RecentBatches;
 import io.rowlock.log.index.TimeIndex;
 import io.rowlock.log.index.TimeIndexEntries;
-import io.rowlock.log.retention.ArrivalTimes;
 import io.rowlock.log.transaction.AbortedTransaction;
 import io.rowlock.log.transaction.TransactionIndexChecksums;
 import io.rowlock.log.transaction.TransactionIndexEntries;
@@ -155,9 +154,17 @@ public final class ActiveSegment {
     /**
      * Whether the batch must go to a new segment, by Kafka's rules. Late records count with their arrival too. A steady flow of them with one old
      * timestamp would otherwise never end the segment, and keep its first records from expiring.
+     *
+     * @param firstArrival when this segment's first record arrived
+     * @param latestArrival when the log's newest record arrived
      */
     public boolean shouldRoll(
-            RecordBatch batch, ArrivalTimes arrivals, LogConfig config, long jitterMillis, long nowMillis) {
+            RecordBatch batch,
+            long firstArrival,
+            long latestArrival,
+            LogConfig config,
+            long jitterMillis,
+            long nowMillis) {
         if (batch.lastOffset() - baseOffset > Integer.MAX_VALUE) {
             return true;
         }
@@ -167,8 +174,8 @@ public final class ActiveSegment {
         long byTimestamp = firstTimestamp >= 0 && batch.maxTimestamp() >= 0
                 ? batch.maxTimestamp() - firstTimestamp
                 : nowMillis - createdMillis;
-        long first = Math.max(firstTimestamp, arrivals.of(baseOffset));
-        long waited = first < 0 ? byTimestamp : Math.max(byTimestamp, arrivals.latest() - first);
+        long first = Math.max(firstTimestamp, firstArrival);
+        long waited = first < 0 ? byTimestamp : Math.max(byTimestamp, latestArrival - first);
         return batch.sizeInBytes() > config.segmentBytes() - size
                 || waited > config.segmentMillis() - jitterMillis
                 || aborted.sizeInBytes() > config.indexMaxBytes()

@@ -1,10 +1,9 @@
-package io.rowlock.broker.partition.storage;
+package io.rowlock.log.file;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rowlock.log.LogEnvironment;
-import io.rowlock.log.file.SegmentFile;
 import io.rowlock.testkit.DiskFaults;
 import io.rowlock.testkit.LoggedWarnings;
 import io.rowlock.testkit.SimClock;

@@ -1,7 +1,5 @@
-package io.rowlock.broker.partition.storage;
+package io.rowlock.log.file;
 
-import io.rowlock.log.file.FileHandleCache;
-import io.rowlock.log.file.SegmentFile;
 import io.rowlock.ports.Clock;
 import io.rowlock.ports.Scheduler;
 import java.io.IOException;
