@@ -74,7 +74,7 @@ class EventPairsSimulationTest {
         share offsets are not copied; FAILOVER; [jobs]; broker.group.CopiedShareOffsets; changes.isEmpty(); true
         positions stay; RESTORE; [problems after RESTORE]; broker.outbox.PositionRewind; lowered.isEmpty(); true
         a table drops its rows; RESTORE; [table]; broker.outbox.sink.SinkPlan; !isTable || keepsRows; !isTable
-        startup settings are lost; RESTORE; OFFSET_OUT_OF_RANGE; node.backup.RestorePlan; putAll(addedSettings()); clear()
+        startup settings are lost; RESTORE; [retention]; node.backup.RestorePlan; putAll(addedSettings()); clear()
         """)
     @SuppressWarnings("unchecked") // The mutant is a SimulatedBackups.
     void findsAPlantedBug(String bug, String event, String symptom, String className, String from, String to)

@@ -329,7 +329,8 @@ class TopicRestoreScenariosTest {
 
         assertThat(topics.restore(request()).partitions().get(0).startOffset()).isOne();
         site.produce(ORDERS, null, record("b"));
-        assertThat(site.read(ORDERS, 0, 2)).isEqualTo(Map.of(2L, "b="));
+        // A boundary takes the first offset if the last backup still listed the trimmed chunk.
+        assertThat(site.read(ORDERS, 0, 1).values()).containsExactly("b=");
     }
 
     /** The upload ends at the open transaction, and so before the markers of the other two. */

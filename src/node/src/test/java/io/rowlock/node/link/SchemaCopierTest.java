@@ -245,8 +245,10 @@ class SchemaCopierTest {
         register("late", record("Late", "int"));
         save(Mode.PROMOTED);
         Wait.result(copier.copy(scope()));
+        assertThat(target.registry.image().subjects("")).containsExactly("orders");
         assertThat(target.send("POST", "/subjects/orders/versions", record("Order", "long")))
-                .contains("\"id\":2");
+                .as("an id that the source has not used")
+                .contains("\"id\":3");
     }
 
     @Test

@@ -162,6 +162,7 @@ public final class EventSequence {
 
     private void restore() throws IOException, InterruptedException {
         stopBackup();
+        long retention = defaultRetentionMs();
         SimSite target = newSite();
         if (site.world.random.chance(500)) {
             loseSite();
@@ -171,6 +172,14 @@ public final class EventSequence {
             loseSite();
         }
         moveTo(target);
+        assertThat(defaultRetentionMs()).as("retention").isEqualTo(retention);
+    }
+
+    private long defaultRetentionMs() {
+        return site.settings()
+                .with(site.image().brokerOverrides(), 1)
+                .topicDefaults()
+                .retentionMs();
     }
 
     private void loseSite() {

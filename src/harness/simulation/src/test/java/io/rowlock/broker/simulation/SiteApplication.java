@@ -101,7 +101,7 @@ final class SiteApplication {
 
     void write(SimSite site) {
         for (int i = 0; i < 4; i++) {
-            // Only the first site's startup settings retain records of this age.
+            // No site may delete a record for its old timestamp.
             site.produce(
                     ORDERS,
                     null,

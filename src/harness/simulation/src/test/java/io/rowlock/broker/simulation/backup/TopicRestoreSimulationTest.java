@@ -25,9 +25,9 @@ class TopicRestoreSimulationTest {
     @Test
     @Simulation
     void aRestoredTopicHasEveryAcknowledgedRecord() throws InterruptedException {
-        // The first quarter has no incomplete restore.
+        // Only about one seed in nine has an incomplete restore.
         simulation.assertPasses(
-                Seeds.of(20, 12), "restored topics", "complete restores", "incomplete restores", "verified records");
+                Seeds.of(60, 45), "restored topics", "complete restores", "incomplete restores", "verified records");
     }
 
     @Test

@@ -36,6 +36,9 @@ final class LinkInvariants {
     /** The highest offset below which a partition has had committed records of the source. */
     private final long[] committed;
 
+    /** The highest log start offset that a replica of each partition has had. */
+    private final long[] highestStarts;
+
     private final Map<Partition, List<Long>> checked = new HashMap<>();
 
     /** The log end offset of each replica when it last led. */
@@ -48,6 +51,7 @@ final class LinkInvariants {
         this.cluster = cluster;
         this.source = source;
         this.committed = new long[cluster.topic.partitions()];
+        this.highestStarts = new long[committed.length];
     }
 
     void check() {
@@ -83,7 +87,8 @@ final class LinkInvariants {
             throw violation("partition " + index + " starts at " + log.startOffset() + ", after the source's "
                     + original.start());
         }
-        if (original.histories().stream().noneMatch(history -> isCopyOf(copy, history))) {
+        highestStarts[index] = Math.max(highestStarts[index], log.startOffset());
+        if (original.histories().stream().noneMatch(history -> isCopyOf(copy, history, highestStarts[index]))) {
             throw violation("partition " + index + " is no history of the source: " + copy);
         }
         checkSkipIsReported(index, log, copy);
@@ -142,11 +147,16 @@ final class LinkInvariants {
 
     /** Whether the copy has each batch of the history in its range, except compacted ones, and no other. */
     static boolean isCopyOf(Copy copy, List<Batch> history) {
+        return isCopyOf(copy, history, copy.start());
+    }
+
+    /** @param deletedBelow a follower gets a batch that its leader has erased below this, before its own log start follows */
+    private static boolean isCopyOf(Copy copy, List<Batch> history, long deletedBelow) {
         int next = 0;
         for (Batch batch : history) {
             if (next < copy.copied().size()
                     && (batch.isCopiedAs(copy.copied().get(next))
-                            || batch.isErasedAs(copy.copied().get(next), copy.start()))) {
+                            || batch.isErasedAs(copy.copied().get(next), copy.start(), deletedBelow))) {
                 next++;
             } else if (next < copy.copied().size()
                     && !batch.compacted

@@ -42,9 +42,15 @@ final class SimSourceLog {
             return copy.baseOffset() == original.baseOffset() && copy.crc() == original.crc();
         }
 
-        /** A replica with a full disk erases the records of its first batch that are below the log start. */
-        boolean isErasedAs(RecordBatch copy, long start) {
+        /**
+         * A replica with a full disk erases the records of its first batch that are below the log start. Each record that remains
+         * from {@code logStart} on must be the original's.
+         */
+        boolean isErasedAs(RecordBatch copy, long logStart, long deletedBelow) {
             RecordBatch original = header();
+            long firstLeft =
+                    valuesFrom(copy, logStart).keySet().stream().findFirst().orElse(copy.nextOffset());
+            long start = Math.max(logStart, Math.min(deletedBelow, firstLeft));
             return copy.baseOffset() == original.baseOffset()
                     && copy.baseOffset() < start
                     && copy.lastOffset() == original.lastOffset()
