@@ -253,6 +253,9 @@ class OrdinaryYearTest extends Year {
                     "t");
             startAll();
             account();
+            // This group has not run since before the topic was re-created, and retention waits for it too.
+            site.metadata.await("SELECT lag > 30 FROM rowlock.v_consumers WHERE name = 'stock'", "t");
+            Clients.done(site.admin.deleteConsumerGroups(List.of("stock")).all());
             site.metadata.await(
                     "SELECT bool_and(log_start_offset = high_watermark) FROM rowlock.partition_progress"
                             + " JOIN rowlock.topic USING (topic_id) WHERE name = 'payments'",
