@@ -43,8 +43,12 @@ final class Site implements AutoCloseable {
     final OutboxDatabase metadata;
     final Admin admin;
 
+    /** The release gives a topic one replica by default. */
+    private final Optional<Short> replicas;
+
     /** @param released whether the nodes and the SQL of the attached database are those of the newest release */
     Site(Map<String, String> settingsOfFirstNode, boolean released) throws IOException {
+        replicas = released ? Optional.of((short) 3) : Optional.empty();
         shop = released
                 ? OutboxDatabase.createWithNodeOf(Release.newest(), shopServer.access(), "shop")
                 : OutboxDatabase.create(shopServer.access(), "shop");
@@ -93,8 +97,8 @@ final class Site implements AutoCloseable {
     void createTopic(String name, int partitions) {
         Wait.await("all nodes know of a deletion")
                 .ignoreExceptionsMatching(e -> e.getCause() instanceof TopicExistsException)
-                .untilAsserted(() -> Clients.done(
-                        admin.createTopics(List.of(new NewTopic(name, Optional.of(partitions), Optional.empty())))
+                .untilAsserted(() ->
+                        Clients.done(admin.createTopics(List.of(new NewTopic(name, Optional.of(partitions), replicas)))
                                 .all()));
     }
 
