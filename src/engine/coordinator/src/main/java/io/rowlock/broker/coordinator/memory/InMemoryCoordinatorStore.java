@@ -17,7 +17,6 @@ import io.rowlock.broker.coordinator.store.group.EpochGroupWrite;
 import io.rowlock.broker.coordinator.store.group.GroupSnapshot;
 import io.rowlock.broker.coordinator.store.group.GroupType;
 import io.rowlock.broker.coordinator.store.group.GroupWrite;
-import io.rowlock.broker.coordinator.store.group.LibraryOffsets;
 import io.rowlock.broker.coordinator.store.group.OffsetCommit;
 import io.rowlock.broker.coordinator.store.group.OffsetCopy;
 import io.rowlock.broker.coordinator.store.group.OffsetKey;
@@ -35,7 +34,6 @@ import io.rowlock.ports.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -84,6 +82,7 @@ public final class InMemoryCoordinatorStore implements CoordinatorStore {
     private final InMemoryTransactionStore transactions;
     private final InMemoryShareStateStore shares = new InMemoryShareStateStore(this);
     private final InMemoryConsumerStore consumers = new InMemoryConsumerStore(this);
+    private final InMemoryFirstOffsets firstOffsets = new InMemoryFirstOffsets(this);
     private int slotCount = CoordinatorSlots.COUNT;
     private long lastEpoch;
     /** The floor at the previous call. A higher one shows a new timeline. */
@@ -122,6 +121,7 @@ public final class InMemoryCoordinatorStore implements CoordinatorStore {
         transactions.copyFrom(other.transactions);
         shares.copyFrom(other.shares);
         consumers.copyFrom(other.consumers);
+        firstOffsets.copyFrom(other.firstOffsets);
         slotCount = other.slotCount;
         lastEpoch = other.lastEpoch;
         producerIdFloor = other.producerIdFloor;
@@ -141,20 +141,8 @@ public final class InMemoryCoordinatorStore implements CoordinatorStore {
 
     /** Writes the offsets that PostgreSQL writes together with a change of their topic. */
     private void followTopics() {
+        metadata.takeTopicEvents().forEach(firstOffsets::follow);
         metadata.takeRestoredOffsets().forEach(this::storeRestored);
-        metadata.takeAddedPartitions()
-                .forEach((id, first) -> offsets.forEach((group, stored) -> stored.values().stream()
-                        .filter(each -> each.offset().topicId().equals(id.topicId())
-                                && each.offset().offset() >= 0)
-                        .max(Comparator.comparingLong(StoredOffset::committedAtNanos))
-                        .ifPresent(last -> storeOffset(
-                                new OffsetCommit(
-                                        new OffsetKey(group, id.topicId(), id.index()),
-                                        first,
-                                        -1,
-                                        LibraryOffsets.markOf(last.offset().metadata()),
-                                        null),
-                                last.committedAtNanos()))));
     }
 
     private void storeRestored(SavedOffset saved) {
@@ -503,6 +491,7 @@ public final class InMemoryCoordinatorStore implements CoordinatorStore {
                     groups.remove(id);
                     offsets.remove(id);
                     transactions.deletePending(key -> key.groupId().equals(id));
+                    firstOffsets.onGroupDeleted(id);
                 }
             }
             return lost;

@@ -29,6 +29,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Committing, fetching and deleting offsets. */
@@ -273,5 +274,25 @@ public interface CommittedOffsetContract extends GroupStoreFixture {
                 .containsExactlyInAnyOrder(committed(topic, 0, 5), new CommittedOffset(topic, 1, 0, -1, ""));
         assertThat(offsetsOf("sql")).contains(new CommittedOffset(topic, 1, 0, -1, LibraryOffsets.SQL));
         assertThat(offsetsOf("elsewhere")).hasSize(1);
+    }
+
+    @Test
+    default void aLibrarysGroupStartsAtTheBeginningOfARecreatedTopic() {
+        UUID topic = topic("t");
+        Map<Integer, Long> held = held();
+        Wait.result(groups().commitOffsets(
+                        held,
+                        Stream.of("sql", "deleted")
+                                .map(group -> new OffsetCommit(
+                                        new OffsetKey(group, topic, 0), 5, 0, LibraryOffsets.SQL, null))
+                                .toList()));
+
+        Wait.result(metadata().deleteTopics(List.of(topic)));
+        Wait.result(groups().deleteGroups(held, Set.of("deleted")));
+        Wait.result(groups().expireOffsets(held, OffsetRetention.of(Duration.ofDays(1))));
+        UUID next = topic("t");
+
+        assertThat(offsetsOf("sql")).contains(new CommittedOffset(next, 0, 0, -1, LibraryOffsets.SQL));
+        assertThat(offsetsOf("deleted")).isEmpty();
     }
 }

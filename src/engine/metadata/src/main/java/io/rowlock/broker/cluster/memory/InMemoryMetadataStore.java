@@ -37,7 +37,6 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -303,12 +302,12 @@ public final class InMemoryMetadataStore extends StateMachineStore {
         }
     }
 
-    /** Returns the first offsets of the partitions that were added since the last call. */
-    public Map<PartitionId, Long> takeAddedPartitions() {
+    /** Returns the events since the last call. */
+    public List<TopicEvent> takeTopicEvents() {
         synchronized (shared) {
-            Map<PartitionId, Long> added = new LinkedHashMap<>(shared.rows.addedPartitions);
-            shared.rows.addedPartitions.clear();
-            return added;
+            List<TopicEvent> events = List.copyOf(shared.rows.topicEvents);
+            shared.rows.topicEvents.clear();
+            return events;
         }
     }
 

@@ -20,7 +20,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -74,8 +73,8 @@ final class InMemoryRows {
     /** Until the group store takes them. */
     final List<SavedOffset> restoredOffsets = new ArrayList<>();
 
-    /** The first offsets that the coordinator store has yet to give to its groups. */
-    final Map<PartitionId, Long> addedPartitions = new LinkedHashMap<>();
+    /** Until the coordinator store takes them. */
+    final List<TopicEvent> topicEvents = new ArrayList<>();
 
     InMemoryRows(String clusterId, UUID history) {
         this.cluster = new MetadataReader.Cluster(clusterId, 0, 0);

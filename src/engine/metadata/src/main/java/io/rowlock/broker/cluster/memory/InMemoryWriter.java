@@ -39,6 +39,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * Writes changes to {@link InMemoryRows}.
@@ -100,6 +101,8 @@ record InMemoryWriter(InMemoryRows rows, long nowNanos, Supplier<UUID> newId) im
     public void write(TopicsDeleted change) {
         Set<UUID> ids = change.topicIds();
         for (UUID id : ids) {
+            rows.topicEvents.add(new TopicEvent.Deleted(
+                    id, topic(id).name(), change.continued().contains(id)));
             rows.topicsByCollisionKey.remove(TopicInfo.collisionKey(topic(id).name()));
             rows.topics.remove(id);
         }
@@ -239,11 +242,16 @@ record InMemoryWriter(InMemoryRows rows, long nowNanos, Supplier<UUID> newId) im
 
     @Override
     public void write(MetadataChange.OffsetsExtended change) {
-        rows.addedPartitions.putAll(change.firstOffsets());
+        change.firstOffsets()
+                .forEach((partition, first) -> rows.topicEvents.add(new TopicEvent.PartitionAdded(partition, first)));
     }
 
     @Override
     public void write(MetadataChange.OffsetsInherited change) {
-        // This store keeps nothing of a deleted topic's groups.
+        change.firstOffsets().entrySet().stream()
+                .collect(Collectors.groupingBy(
+                        each -> topic(each.getKey().topicId()).name(),
+                        Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue)))
+                .forEach((name, firstOffsets) -> rows.topicEvents.add(new TopicEvent.Created(name, firstOffsets)));
     }
 }

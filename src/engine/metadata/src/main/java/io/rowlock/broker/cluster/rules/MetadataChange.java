@@ -106,7 +106,11 @@ public sealed interface MetadataChange {
         }
     }
 
-    /** Also deletes their partitions, configs and committed offsets. A store may keep the offsets of a {@code PendingDeletion}. */
+    /**
+     * Also deletes their partitions, configs and committed offsets. A store may keep the offsets of a {@code PendingDeletion}.
+     *
+     * @param continued the topics whose offsets a new topic of the same name continues
+     */
     record TopicsDeleted(Set<UUID> topicIds, Set<UUID> continued) implements MetadataChange {
         @Override
         public void writeTo(MetadataWriter writer) {
