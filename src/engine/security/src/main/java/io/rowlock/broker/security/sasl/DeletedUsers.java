@@ -28,12 +28,12 @@ final class DeletedUsers {
 
     private DeletedUsers() {}
 
-    static boolean wasSuperUser(EntryEditor entries, String user) {
+    static boolean isUsedName(EntryEditor entries, String user) {
         return entries.get(USED_NAMES).contains(List.of(user));
     }
 
     /** For a user of the settings, who may be no super user any more when it is deleted. */
-    static void rememberSuperUser(EntryEditor entries, String user) {
+    static void rememberUsedName(EntryEditor entries, String user) {
         if (entries.get(FeatureLevels.FINALIZED).isEnabled(Feature.SAFE_DEFAULTS)) {
             entries.update(USED_NAMES, Map.of(List.of(user), List.of()), Set.of());
         }

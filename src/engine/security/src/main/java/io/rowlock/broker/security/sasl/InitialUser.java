@@ -54,7 +54,7 @@ public record InitialUser(String name, String password) {
         if (!replaces && entries.get(ScramUsers.KIND).names().contains(name)) {
             return Map.of();
         }
-        if (!replaces && DeletedUsers.wasSuperUser(entries, name)) {
+        if (!replaces && DeletedUsers.isUsedName(entries, name)) {
             return changes.rejectAll(
                     ErrorCode.POLICY_VIOLATION,
                     "An administrator has deleted it. To bring it back, run rowlock user create. If no administrator can"
@@ -63,7 +63,7 @@ public record InitialUser(String name, String password) {
         OrphanedRights.handOver(entries, Set.of(name));
         Map<String, ScramChanges.Result> results = changes.applyTo(entries);
         if (!replaces && entries.get(ScramUsers.KIND).names().contains(name)) {
-            DeletedUsers.rememberSuperUser(entries, name);
+            DeletedUsers.rememberUsedName(entries, name);
         }
         return results;
     }
