@@ -37,10 +37,10 @@ final class JournalState {
 
     /** Copies a written group into the journal. Returns false if the segment file must be synced instead. */
     boolean append(StagedGroup group, int durablePosition, long startOffset, long endOffset) {
-        if (journal == null || !journal.accepts(group.bytes())) {
+        ActiveSegment active = group.segment();
+        if (journal == null || !journal.accepts(active.file(), group.bytes())) {
             return false;
         }
-        ActiveSegment active = group.segment();
         if (segment == null || segment.baseOffset() != active.baseOffset()) {
             segment = journal.newSegment(directory, active.baseOffset(), active.file());
         }

@@ -9,6 +9,8 @@ import io.rowlock.broker.metrics.MetricSink;
 import io.rowlock.broker.partition.metrics.ReplicaMetrics;
 import io.rowlock.broker.partition.storage.JournalCommitter;
 import io.rowlock.log.directory.LogDirectory;
+import io.rowlock.log.file.FileHandleCache;
+import io.rowlock.log.file.JournalBypass;
 import io.rowlock.log.file.WriteBackPacer;
 import io.rowlock.log.journal.Journal;
 import io.rowlock.log.journal.JournalStats;
@@ -26,10 +28,13 @@ final class JournalService {
             LogDirectory directory,
             ReplicaMetrics metrics) {
         this.journal = directory.configureJournal(config.journal(), config.diskReserveBytes(), threads.journalUpkeep());
+        FileHandleCache files = directory.environment().fileHandles();
+        JournalBypass bypass = new JournalBypass(files, journal::bypass, ports.clock(), ports.scheduler());
         WriteBackPacer writeBack = new WriteBackPacer(
-                directory.environment().fileHandles(),
+                files,
                 config.journal().writeBackBytes(),
                 threads.journalUpkeep(),
+                bypass::onOverload,
                 ports.clock(),
                 ports.scheduler());
         this.committer =

@@ -447,6 +447,10 @@ public final class SegmentFile implements DiskFile {
         return writes != syncedWrites && syncFailure == null;
     }
 
+    long writtenBytes() {
+        return writtenBytes;
+    }
+
     /** About how much the next sync must write. It is 0 after a failed sync. */
     long unsyncedBytes() {
         return isUnsynced() ? writtenBytes - syncedBytes : 0;

@@ -40,12 +40,16 @@ public final class WriteBackPacer {
     /** The journal is saturated if bulk commits take this share of a window. */
     private static final double SATURATED_SHARE = 0.33;
 
+    /** A longer saturation is an overload. Its write-back cannot be saved up for a quiet time. */
+    static final Duration BURST = Duration.ofSeconds(3);
+
     /** @param bytes as of the pass's start, because they must not change during the sort */
     private record Unsynced(SegmentFile file, long bytes) {}
 
     private final FileHandleCache files;
     private final long stepBytes;
     private final Executor pool;
+    private final Runnable onOverload;
     private final Clock clock;
     private final Scheduler scheduler;
 
@@ -56,14 +60,25 @@ public final class WriteBackPacer {
     private long bulkNanos;
     private boolean passing;
 
-    /** The second write of each byte then waits, so that a burst has the disk for itself. The journal's checkpoint catches up. */
-    private volatile boolean saturated;
+    /** Grows while the journal is saturated, and shrinks otherwise, so that one quiet window does not begin a new burst. */
+    private long saturatedNanos;
+
+    /** The second write of each byte then waits, so that a burst has the disk for itself. */
+    private volatile boolean inBurst;
 
     /**
      * @param stepBytes a file with this many unsynced bytes is synced
      * @param pool runs one blocking sync at a time
+     * @param onOverload runs repeatedly while the journal stays saturated beyond a burst. It must not block
      */
-    public WriteBackPacer(FileHandleCache files, long stepBytes, Executor pool, Clock clock, Scheduler scheduler) {
+    public WriteBackPacer(
+            FileHandleCache files,
+            long stepBytes,
+            Executor pool,
+            Runnable onOverload,
+            Clock clock,
+            Scheduler scheduler) {
+        this.onOverload = onOverload;
         this.files = files;
         this.stepBytes = stepBytes;
         this.pool = pool;
@@ -85,16 +100,25 @@ public final class WriteBackPacer {
         writtenAtCommit = written;
         long now = clock.monotonicNanos();
         if (now - windowStartNanos >= WINDOW.toNanos()) {
-            saturated = bulkNanos >= SATURATED_SHARE * (now - windowStartNanos);
+            endWindow(now - windowStartNanos);
             windowStartNanos = now;
-            bulkNanos = 0;
         }
-        if (passing || saturated || written - writtenAtPass < stepBytes) {
+        if (passing || inBurst || written - writtenAtPass < stepBytes) {
             return false;
         }
         writtenAtPass = written;
         passing = true;
         return true;
+    }
+
+    private void endWindow(long nanos) {
+        boolean saturated = bulkNanos >= SATURATED_SHARE * nanos;
+        bulkNanos = 0;
+        saturatedNanos = Math.max(0, Math.min(saturatedNanos + (saturated ? nanos : -nanos), 2 * BURST.toNanos()));
+        inBurst = saturated && saturatedNanos < BURST.toNanos();
+        if (saturated && !inBurst) {
+            onOverload.run();
+        }
     }
 
     private synchronized void endPass() {
@@ -122,7 +146,7 @@ public final class WriteBackPacer {
 
     private void syncNext(Queue<SegmentFile> due) {
         SegmentFile file = due.poll();
-        if (file == null || saturated) {
+        if (file == null || inBurst) {
             endPass();
             return;
         }

@@ -8,6 +8,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
@@ -63,6 +64,7 @@ public final class Journal {
 
     private volatile boolean enabled;
     private volatile int inFlightMax = 1;
+    private volatile Set<SegmentFile> bypassed = Set.of();
 
     /**
      * Creates an empty journal that accepts no appends until {@link #enable}.
@@ -108,8 +110,13 @@ public final class Journal {
     }
 
     /** Whether a write of this size belongs in the journal. */
-    public boolean accepts(int bytes) {
-        return enabled && bytes <= Math.min(config.appendBytesMax(), config.groupBytes());
+    public boolean accepts(SegmentFile file, int bytes) {
+        return enabled && bytes <= Math.min(config.appendBytesMax(), config.groupBytes()) && !bypassed.contains(file);
+    }
+
+    /** Accepts no writes to these files, until the next call. Their logs sync them instead. */
+    public void bypass(Set<SegmentFile> files) {
+        bypassed = files;
     }
 
     /** Begins an incarnation of a log's active segment. The name of its file must be durable. */

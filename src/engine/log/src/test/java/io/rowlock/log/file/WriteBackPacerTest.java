@@ -18,6 +18,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -31,8 +32,9 @@ class WriteBackPacerTest {
     private final SimScheduler scheduler = new SimScheduler(clock);
     private final LogEnvironment environment = new LogEnvironment(disk, clock, new SimRandom(1));
     private final Queue<Runnable> pool = new ArrayDeque<>();
-    private final WriteBackPacer pacer =
-            new WriteBackPacer(environment.fileHandles(), STEP, pool::add, clock, scheduler);
+    private final AtomicInteger overloads = new AtomicInteger();
+    private final WriteBackPacer pacer = new WriteBackPacer(
+            environment.fileHandles(), STEP, pool::add, overloads::incrementAndGet, clock, scheduler);
     private final List<SegmentFile> files = new ArrayList<>();
 
     @BeforeEach
@@ -125,19 +127,42 @@ class WriteBackPacerTest {
     @Test
     void aBurstHasTheDiskForItself() throws IOException {
         SegmentFile file = fileWith(0);
-        Duration bulk = WriteBackPacer.WINDOW.dividedBy(2);
-        for (int i = 0; i < 6; i++) {
-            append(file, WriteBackPacer.BULK_COMMIT_BYTES);
-            scheduler.advance(bulk);
-            pacer.onCommit(bulk.toNanos());
-            runDueSteps();
-        }
+        saturate(file, WriteBackPacer.WINDOW.multipliedBy(3));
         assertThat(file.unsyncedBytes()).isGreaterThanOrEqualTo(4L * WriteBackPacer.BULK_COMMIT_BYTES);
+        assertThat(overloads).hasValue(0);
 
         scheduler.advance(WriteBackPacer.WINDOW);
         commit();
 
         assertThat(file.isUnsynced()).isFalse();
+    }
+
+    @Test
+    void aLongBurstIsAnOverloadAndIsWrittenBack() throws IOException {
+        SegmentFile file = fileWith(0);
+        saturate(file, WriteBackPacer.BURST.multipliedBy(2));
+        assertThat(file.isUnsynced()).isFalse();
+        assertThat(overloads).hasPositiveValue();
+
+        scheduler.advance(WriteBackPacer.WINDOW);
+        commit();
+        saturate(file, WriteBackPacer.WINDOW.multipliedBy(2));
+        assertThat(file.isUnsynced()).as("unsynced after one quiet window").isFalse();
+
+        scheduler.advance(WriteBackPacer.BURST.multipliedBy(2));
+        commit();
+        saturate(file, WriteBackPacer.WINDOW.multipliedBy(2));
+        assertThat(file.isUnsynced()).as("unsynced in the next burst").isTrue();
+    }
+
+    private void saturate(SegmentFile file, Duration time) throws IOException {
+        Duration bulk = WriteBackPacer.WINDOW.dividedBy(2);
+        for (int i = 0; i < time.dividedBy(bulk); i++) {
+            append(file, WriteBackPacer.BULK_COMMIT_BYTES);
+            scheduler.advance(bulk);
+            pacer.onCommit(bulk.toNanos());
+            runDueSteps();
+        }
     }
 
     @Test

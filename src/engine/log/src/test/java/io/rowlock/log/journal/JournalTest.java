@@ -25,6 +25,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -107,6 +108,24 @@ class JournalTest {
         assertThat(node.journal.commit()).isZero();
         syncFiles(log);
         assertThat(log.durability().durableEndOffset()).isEqualTo(4);
+    }
+
+    @Test
+    void aBypassedSegmentIsSyncedItselfAndLosesNothingInEitherSwitch() throws IOException {
+        PartitionLog log = warmLog(0);
+        appendAndCommit(log);
+        node.journal.bypass(Set.of(log.view().segmentFile(0)));
+
+        node.append(log, 100);
+        assertThat(node.journal.commit()).isZero();
+        assertThat(log.durability().durableEndOffset()).isEqualTo(3);
+        syncFiles(log);
+        node.journal.bypass(Set.of());
+        appendAndCommit(log);
+
+        disk.losePower();
+        start();
+        assertThat(node.open(0).view().logEndOffset()).isEqualTo(5);
     }
 
     @Test
