@@ -16,7 +16,6 @@ import software.amazon.awssdk.core.interceptor.Context;
 import software.amazon.awssdk.core.interceptor.ExecutionAttributes;
 import software.amazon.awssdk.core.interceptor.ExecutionInterceptor;
 import software.amazon.awssdk.http.SdkHttpRequest;
-import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.s3.LegacyMd5Plugin;
 import software.amazon.awssdk.services.s3.S3Client;
@@ -39,7 +38,7 @@ final class S3Clients {
         SSLSocketFactory sockets = new AbortableTlsSockets();
         S3ClientBuilder builder = S3Client.builder()
                 .defaultsMode(DefaultsMode.STANDARD)
-                .httpClient(UrlConnectionHttpClient.create(uri -> open(uri, sockets)))
+                .httpClient(new LargeWritesHttpClient(uri -> open(uri, sockets)))
                 .overrideConfiguration(client -> client.addExecutionInterceptor(new ExpectRemover())
                         .retryStrategy(AwsRetryStrategy.standardRetryStrategy().toBuilder()
                                 .maxAttempts(ATTEMPTS)
