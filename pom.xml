@@ -108,7 +108,6 @@
     <archunit.version>1.5.0</archunit.version>
     <selenium.version>4.35.0</selenium.version>
     <jimfs.version>1.3.2</jimfs.version>
-    <jmh.version>1.37</jmh.version>
     <jspecify.version>1.0.0</jspecify.version>
     <re2j.version>1.8</re2j.version>
     <json-schema-validator.version>1.5.9</json-schema-validator.version>
@@ -552,16 +551,6 @@
             <artifactId>*</artifactId>
           </exclusion>
         </exclusions>
-      </dependency>
-      <dependency>
-        <groupId>org.openjdk.jmh</groupId>
-        <artifactId>jmh-core</artifactId>
-        <version>${jmh.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.openjdk.jmh</groupId>
-        <artifactId>jmh-generator-annprocess</artifactId>
-        <version>${jmh.version}</version>
       </dependency>
     </dependencies>
   </dependencyManagement>

@@ -11,8 +11,8 @@ import io.rowlock.bench.failover.DamageBenchmark;
 import io.rowlock.bench.failover.FailoverBenchmark;
 import io.rowlock.bench.failover.SickDiskBenchmark;
 import io.rowlock.bench.latency.LatencyBenchmark;
+import io.rowlock.bench.latency.VolumeBenchmark;
 import io.rowlock.bench.link.LinkBenchmark;
-import io.rowlock.bench.micro.HotPathBenchmark;
 import io.rowlock.bench.outbox.InboxBenchmark;
 import io.rowlock.bench.outbox.OutboxBenchmark;
 import io.rowlock.bench.outbox.ScheduleBenchmark;
@@ -20,12 +20,8 @@ import io.rowlock.bench.outbox.TableBenchmark;
 import io.rowlock.bench.queue.QueueBenchmark;
 import io.rowlock.bench.release.ReleaseBenchmark;
 import io.rowlock.bench.report.ResultsPage;
-import io.rowlock.bench.retained.BackgroundBenchmark;
 import io.rowlock.bench.retained.TerabytesBenchmark;
 import io.rowlock.bench.scale.ApplyBenchmark;
-import io.rowlock.bench.scale.CompactionBenchmark;
-import io.rowlock.bench.scale.IdleGroupsBenchmark;
-import io.rowlock.bench.scale.OffsetTableBenchmark;
 import io.rowlock.bench.scale.PartitionScaleBenchmark;
 import io.rowlock.bench.schema.ValidationBenchmark;
 import io.rowlock.bench.security.SecurityBenchmark;
@@ -37,7 +33,6 @@ import io.rowlock.bench.startup.StartBenchmark;
 import io.rowlock.bench.transaction.TransactionBenchmark;
 import java.io.IOException;
 import java.util.Arrays;
-import org.openjdk.jmh.Main;
 
 /**
  * The command line of the benchmarks. The first argument selects a benchmark. Without one, the side-by-side comparison
@@ -59,22 +54,18 @@ public final class Bench {
                 case "topic-restore" -> TopicRestoreBenchmark.run(rest);
                 case "bucket" -> BucketBenchmark.run(rest);
                 case "cluster" -> ClusterBenchmark.run(rest);
-                case "commit-table-size" -> OffsetTableBenchmark.run(rest);
-                case "compact" -> CompactionBenchmark.run(rest);
                 case "failover" -> FailoverBenchmark.run(rest);
-                case "groups" -> IdleGroupsBenchmark.run(rest);
                 case "latency" -> LatencyBenchmark.run(rest);
+                case "volume" -> VolumeBenchmark.run(rest);
                 case "link" -> LinkBenchmark.run(rest);
                 case "outbox" -> OutboxBenchmark.run(rest);
                 case "partitions" -> PartitionScaleBenchmark.run(rest);
-                case "pieces" -> Main.main(rest);
                 case "queues" -> QueueBenchmark.run(rest);
                 case "release" -> ReleaseBenchmark.run(rest);
                 case "schedule" -> ScheduleBenchmark.run(rest);
-                case "security" -> SecurityBenchmark.run(rest);
+                case "security" -> SecurityBenchmark.run();
                 case "sick-disk" -> SickDiskBenchmark.run(rest);
                 case "damage" -> DamageBenchmark.run();
-                case "background" -> BackgroundBenchmark.run();
                 case "terabytes" -> TerabytesBenchmark.run();
                 case "services" -> ServiceBenchmark.run(rest);
                 case "distance" -> DistanceBenchmark.run(rest);
@@ -100,14 +91,12 @@ public final class Bench {
                 "\n",
                 ComparisonOptions.USAGE,
                 LatencyBenchmark.USAGE,
+                VolumeBenchmark.USAGE,
                 ReleaseBenchmark.USAGE,
                 Tuning.USAGE,
-                OffsetTableBenchmark.USAGE,
-                IdleGroupsBenchmark.USAGE,
                 FailoverBenchmark.USAGE,
                 ClusterBenchmark.USAGE,
                 PartitionScaleBenchmark.USAGE,
-                HotPathBenchmark.USAGE,
                 ApplyBenchmark.USAGE,
                 BucketBenchmark.USAGE,
                 TopicRestoreBenchmark.USAGE,
@@ -118,7 +107,6 @@ public final class Bench {
                 SecurityBenchmark.USAGE,
                 SickDiskBenchmark.USAGE,
                 DamageBenchmark.USAGE,
-                BackgroundBenchmark.USAGE,
                 TerabytesBenchmark.USAGE,
                 ServiceBenchmark.USAGE,
                 DistanceBenchmark.USAGE,
@@ -128,7 +116,6 @@ public final class Bench {
                 ConsumersBenchmark.USAGE,
                 TableBenchmark.USAGE,
                 TransactionBenchmark.USAGE,
-                ValidationBenchmark.USAGE,
-                CompactionBenchmark.USAGE);
+                ValidationBenchmark.USAGE);
     }
 }

@@ -1,20 +1,16 @@
 package io.rowlock.bench.broker;
 
-import io.rowlock.bench.floor.BareProcess;
 import io.rowlock.bench.machine.SlowSync;
 import io.rowlock.bench.measure.CpuTime;
 import io.rowlock.bench.workload.BenchCase;
 import io.rowlock.bench.workload.BenchWorkload;
-import io.rowlock.bench.workload.CommitWorkload;
 import io.rowlock.systemtest.process.CommandResult;
 import io.rowlock.systemtest.process.KafkaCluster;
 import io.rowlock.systemtest.process.KafkaProcess;
 import io.rowlock.systemtest.process.PostgresAccess;
-import io.rowlock.systemtest.process.PostgresServer;
 import io.rowlock.systemtest.process.RowlockCluster;
 import io.rowlock.systemtest.process.RowlockProcess;
 import io.rowlock.systemtest.process.ServerProcess;
-import io.rowlock.testkit.port.FreePorts;
 import io.rowlock.testkit.project.ProjectLayout;
 import io.rowlock.testkit.wait.Wait;
 import java.nio.file.Path;
@@ -26,11 +22,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
@@ -49,7 +43,7 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
  * A running broker or cluster under test, started with empty data.
  *
  * @param name the name in tables
- * @param servers the broker processes, or none if the broker cannot run the case
+ * @param servers the broker processes
  * @param postmaster its PostgreSQL process, if one is running
  * @param topicConfigs the configs of every topic that is created
  * @param closer stops all processes
@@ -61,6 +55,12 @@ public record BenchTarget(
         Map<String, String> topicConfigs,
         Closer closer)
         implements AutoCloseable {
+    /** The directory of all processes. */
+    public static final Path HOMES = ProjectLayout.root().resolve("src/harness/bench/target/processes");
+
+    /** The heap of every broker. It is that of Kafka's start script. */
+    public static final List<String> HEAP = List.of("-Xms1g", "-Xmx1g");
+
     /**
      * With its default delay of 1 minute, Kafka would retain more deleted data than Rowlock, which deletes at once. Its
      * share groups need the other settings on a single broker.
@@ -73,15 +73,10 @@ public record BenchTarget(
             "share.coordinator.state.topic.min.isr",
             "1");
 
-    /** Kafka keeps a file open for each partition, and exits at the open-file limit, which 20,000 partitions reach. */
-    private static final int KAFKA_PARTITIONS_MAX = 10_000;
-
     /** Brokers reject much larger requests. */
     private static final int PARTITIONS_PER_REQUEST = 5_000;
 
     private static final Map<String, String> MIN_ISR_2 = Map.of("min.insync.replicas", "2");
-
-    private static final String BARE = "bare loop";
 
     /** Ends all processes. */
     @FunctionalInterface
@@ -90,126 +85,63 @@ public record BenchTarget(
     }
 
     public static BenchTarget rowlock(BenchCase each, NodeVariant variant) {
-        Map<String, String> settings =
-                each.fsync() == FsyncMode.NEITHER ? Map.of("rowlock.log.durability", "replicated") : Map.of();
-        List<String> jvmOptions =
-                new ArrayList<>(jvmOptions(each.workload().launch().heap(), each.workload()));
+        List<String> jvmOptions = new ArrayList<>(jvmOptions(each.workload()));
         jvmOptions.addAll(variant.jvmOptions());
-        if (each.workload().launch() == LaunchMode.IMAGE) {
-            return installed(freshHome(each.name() + "-rowlock"), jvmOptions);
-        }
         if (each.nodes() == 1) {
-            RowlockProcess node = RowlockProcess.in(freshHome(each.name() + "-rowlock"), jvmOptions, settings);
+            RowlockProcess node = RowlockProcess.in(freshHome(each.name() + "-rowlock"), jvmOptions, Map.of());
             variant.applyTo(node);
             return withDisk(each, List.of(node), () -> started(node));
         }
         RowlockCluster cluster =
-                RowlockCluster.direct(freshHome(each.name() + "-rowlock"), each.nodes(), jvmOptions, id -> settings);
+                RowlockCluster.direct(freshHome(each.name() + "-rowlock"), each.nodes(), jvmOptions, id -> Map.of());
         // The nodes pay for their probes, but a demotion would leave a run with fewer replicas.
         cluster.nodes().forEach(node -> node.set(RowlockCluster.DEMOTION + "disk.latency.ms", "600000"));
         cluster.nodes().forEach(variant::applyTo);
         return withDisk(each, cluster.nodes(), () -> started(cluster));
     }
 
-    private static BenchTarget installed(Path home, List<String> jvmOptions) {
-        PostgresServer postgres = PostgresServer.start(home.resolve("postgres"));
-        return withPostgres(
-                "Rowlock", postgres, () -> InstalledNode.image(home.resolve("node"), jvmOptions, postgres.access()));
-    }
-
-    /** Starts one broker; {@code postgres} ends with it. */
-    private static BenchTarget withPostgres(String name, PostgresServer postgres, Supplier<ServerProcess> broker) {
-        try {
-            ServerProcess server = broker.get();
-            server.start();
-            return new BenchTarget(name, List.of(server), postgres::process, Map.of(), () -> {
-                server.close();
-                postgres.close();
-            });
-        } catch (RuntimeException e) {
-            postgres.close();
-            throw e;
-        }
-    }
-
     public static BenchTarget kafka(BenchCase each, String name) {
-        if (!kafkaSupports(each.workload())) {
-            return new BenchTarget(name, List.of(), Optional::empty, Map.of(), () -> {});
-        }
-        Map<String, String> topicConfigs = each.fsync() == FsyncMode.BOTH ? Map.of("flush.messages", "1") : Map.of();
-        List<String> jvmOptions = jvmOptions(LaunchMode.KAFKA_HEAP, each.workload());
+        List<String> jvmOptions = jvmOptions(each.workload());
         if (each.nodes() == 1) {
             KafkaProcess broker = KafkaProcess.in(freshHome(each.name() + "-" + name), jvmOptions, KAFKA_SETTINGS);
-            if (each.workload().launch() == LaunchMode.IMAGE) {
-                broker.useJava(InstalledNode.imageJava());
-            }
-            return withDisk(each, List.of(broker), () -> started(name, broker, topicConfigs));
+            return withDisk(each, List.of(broker), () -> started(name, broker));
         }
-        Map<String, String> all = new HashMap<>(topicConfigs);
-        all.putAll(MIN_ISR_2);
         KafkaCluster cluster =
                 KafkaCluster.in(freshHome(each.name() + "-" + name), each.nodes(), jvmOptions, KAFKA_SETTINGS);
         return withDisk(each, cluster.nodes(), () -> {
             cluster.start();
-            return new BenchTarget(name, cluster.nodes(), Optional::empty, all, cluster::close);
+            return new BenchTarget(name, cluster.nodes(), Optional::empty, MIN_ISR_2, cluster::close);
         });
     }
 
-    public static boolean kafkaSupports(BenchWorkload work) {
-        return work.partitions() <= KAFKA_PARTITIONS_MAX;
-    }
-
-    /** Syncs where Rowlock does. */
-    public static BenchTarget bare(BenchCase each) {
-        List<Integer> ports = FreePorts.take(each.nodes());
-        List<String> heap = each.workload().launch().heap();
-        if (each.workload() instanceof CommitWorkload) {
-            Path home = freshHome(each.name() + "-bare");
-            PostgresServer postgres = PostgresServer.start(home.resolve("postgres"));
-            return withPostgres(BARE, postgres, () -> new BareProcess(home, ports, 0, heap, false, postgres.access()));
-        }
-        List<BareProcess> nodes = IntStream.range(0, each.nodes())
-                .mapToObj(place -> new BareProcess(
-                        freshHome(each.name() + "-bare-" + place),
-                        ports,
-                        place,
-                        heap,
-                        each.fsync() != FsyncMode.NEITHER,
-                        null))
-                .toList();
-        nodes.forEach(BareProcess::launch);
-        nodes.forEach(BareProcess::awaitServing);
-        return new BenchTarget(BARE, nodes, Optional::empty, Map.of(), () -> nodes.forEach(BareProcess::close));
-    }
-
-    private static List<String> jvmOptions(List<String> heap, BenchWorkload work) {
-        return Stream.concat(heap.stream(), work.jvmOptions().stream()).toList();
+    private static List<String> jvmOptions(BenchWorkload work) {
+        return Stream.concat(HEAP.stream(), work.jvmOptions().stream()).toList();
     }
 
     public static BenchTarget rowlock(String caseName, Map<String, String> settings) {
-        return started(RowlockProcess.in(freshHome(caseName + "-rowlock"), LaunchMode.SAME_HEAP.heap(), settings));
+        return started(RowlockProcess.in(freshHome(caseName + "-rowlock"), HEAP, settings));
     }
 
-    public static BenchTarget rowlock(
-            String caseName, Build build, Map<String, String> settings, Consumer<ServerProcess> setUp) {
-        RowlockProcess node =
-                RowlockProcess.in(freshHome(caseName + "-" + build.id()), LaunchMode.SAME_HEAP.heap(), settings);
+    public static BenchTarget rowlock(String caseName, Build build, Map<String, String> settings) {
+        RowlockProcess node = RowlockProcess.in(freshHome(caseName + "-" + build.id()), HEAP, settings);
         node.useJar(build.node());
-        setUp.accept(node);
         return started(node);
     }
 
-    /** @param brokerSettings under Kafka's names */
-    public static BenchTarget rowlock(String caseName, int nodes, Path jar, Map<String, String> brokerSettings) {
-        Map<String, String> settings = new HashMap<>();
-        brokerSettings.forEach((key, value) -> settings.put("rowlock.broker." + key, value));
+    /** Renames settings that have Kafka's names. */
+    public static Map<String, String> asNodeSettings(Map<String, String> brokerSettings) {
+        return brokerSettings.entrySet().stream()
+                .collect(Collectors.toMap(setting -> "rowlock.broker." + setting.getKey(), Map.Entry::getValue));
+    }
+
+    public static BenchTarget rowlock(String caseName, int nodes, Path jar, Map<String, String> settings) {
         Path home = freshHome(caseName + "-rowlock");
         if (nodes == 1) {
-            RowlockProcess node = RowlockProcess.in(home, LaunchMode.SAME_HEAP.heap(), settings);
+            RowlockProcess node = RowlockProcess.in(home, HEAP, settings);
             node.useJar(jar);
             return started(node);
         }
-        RowlockCluster cluster = RowlockCluster.direct(home, nodes, LaunchMode.SAME_HEAP.heap(), id -> settings);
+        RowlockCluster cluster = RowlockCluster.direct(home, nodes, HEAP, id -> settings);
         cluster.nodes().forEach(node -> node.useJar(jar));
         return started(cluster);
     }
@@ -255,21 +187,21 @@ public record BenchTarget(
         settings.putAll(brokerSettings);
         Path home = freshHome(caseName + "-Kafka");
         if (nodes == 1) {
-            return started("Kafka", KafkaProcess.in(home, LaunchMode.KAFKA_HEAP, settings), Map.of());
+            return started("Kafka", KafkaProcess.in(home, HEAP, settings));
         }
-        KafkaCluster cluster = KafkaCluster.in(home, nodes, LaunchMode.KAFKA_HEAP, settings);
+        KafkaCluster cluster = KafkaCluster.in(home, nodes, HEAP, settings);
         cluster.start();
         return new BenchTarget("Kafka", cluster.nodes(), Optional::empty, MIN_ISR_2, cluster::close);
     }
 
-    private static BenchTarget started(String name, KafkaProcess broker, Map<String, String> topicConfigs) {
+    private static BenchTarget started(String name, KafkaProcess broker) {
         broker.start();
-        return new BenchTarget(name, List.of(broker), Optional::empty, topicConfigs, broker::close);
+        return new BenchTarget(name, List.of(broker), Optional::empty, Map.of(), broker::close);
     }
 
     /** An empty directory for the processes of one case. */
     public static Path freshHome(String name) {
-        Path home = ProjectLayout.root().resolve("src/harness/bench/target/processes/" + name);
+        Path home = HOMES.resolve(name);
         ServerProcess.deleteTree(home);
         return home;
     }
@@ -356,6 +288,10 @@ public record BenchTarget(
         setConfig(new ConfigResource(ConfigResource.Type.GROUP, group), key, value);
     }
 
+    public void setTopicConfigs(String topic, Map<String, String> configs) {
+        configs.forEach((key, value) -> setConfig(new ConfigResource(ConfigResource.Type.TOPIC, topic), key, value));
+    }
+
     public void setConfig(ConfigResource resource, String key, String value) {
         AlterConfigOp set = new AlterConfigOp(new ConfigEntry(key, value), AlterConfigOp.OpType.SET);
         callAdmin(
@@ -396,9 +332,6 @@ public record BenchTarget(
 
     /** The PostgreSQL of a single node. */
     public Optional<PostgresAccess> postgres() {
-        if (server() instanceof BareProcess bare) {
-            return bare.postgres();
-        }
         return server() instanceof RowlockProcess node ? Optional.of(node.postgres()) : Optional.empty();
     }
 

@@ -1,11 +1,9 @@
 package io.rowlock.bench.broker;
 
-/** Selects which brokers sync a record to disk before they acknowledge it. */
+/** The disk of a case. On each, Rowlock syncs a record before it acknowledges it, and Kafka does not. */
 public enum FsyncMode {
-    NEITHER("neither syncs"),
     ROWLOCK("defaults (Rowlock syncs)"),
-    SLOW("defaults, with 2 ms added to each sync"),
-    BOTH("both sync");
+    SLOW("defaults, with 2 ms added to each sync");
 
     private final String title;
 

@@ -80,7 +80,7 @@ public final class InstalledNode extends ServerProcess {
         return node;
     }
 
-    static Path imageJava() {
+    private static Path imageJava() {
         return ImageJava.home()
                 .orElseThrow(() -> new IllegalStateException(ImageJava.MISSING + ": install one for this case"));
     }

@@ -1,9 +1,7 @@
 package io.rowlock.bench.bucket;
 
 import io.rowlock.bench.broker.BenchTarget;
-import io.rowlock.bench.broker.LaunchMode;
 import io.rowlock.bench.cli.NumberOptions;
-import io.rowlock.bench.client.Latencies;
 import io.rowlock.bench.client.OpenLoop;
 import io.rowlock.bench.report.Spread;
 import io.rowlock.systemtest.process.RowlockCluster;
@@ -18,7 +16,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 
 /** Compares nodes with and without a bucket on a local S3 server. */
@@ -29,7 +26,6 @@ public final class BucketBenchmark {
             """;
 
     private static final int BACKUPS_PER_DAY = 24 * 60 / 5;
-    private static final int RATE = 10_000;
     private static final int IDLE_BACKUPS = 3;
     private static final long SEGMENT_BYTES_MIN = 1 << 20;
 
@@ -61,32 +57,15 @@ public final class BucketBenchmark {
     }
 
     private void measureOneNode(int partitions) {
-        int perRun = Math.min(records, 6 * RATE);
-        double without;
-        try (BenchTarget target = start("without", Map.of())) {
-            without = p99Millis(target, perRun);
-        }
-        ServerProcess.deleteTree(home.resolve("without"));
-        try (BenchTarget target = start("with", settings)) {
+        try (BenchTarget target = start()) {
             BackupMetrics metrics = new BackupMetrics(List.of((RowlockProcess) target.server()));
-            table.row("end-to-end p99, ms", Spread.number(p99Millis(target, perRun)), Spread.number(without), "");
             countRequests(target, metrics, partitions);
         }
         ServerProcess.deleteTree(home.resolve("with"));
     }
 
-    /** The median of three runs, after a warm-up. */
-    private static double p99Millis(BenchTarget target, int records) {
-        target.createTopic("writes", 12);
-        List<Latencies> runs = Stream.generate(
-                        () -> OpenLoop.latencies(target.bootstrap(), "writes", RATE, records / 6, records, 1))
-                .limit(4)
-                .toList();
-        return Spread.of(runs.subList(1, 4), run -> run.millisAt(99)).median();
-    }
-
-    private BenchTarget start(String name, Map<String, String> own) {
-        RowlockProcess node = RowlockProcess.in(home.resolve(name), LaunchMode.SAME_HEAP.heap(), own);
+    private BenchTarget start() {
+        RowlockProcess node = RowlockProcess.in(home.resolve("with"), BenchTarget.HEAP, settings);
         node.start();
         return new BenchTarget("Rowlock", List.of(node), node::postmaster, Map.of(), node::close);
     }
@@ -109,7 +88,7 @@ public final class BucketBenchmark {
     private void measureTiering() {
         long segmentBytes = Math.max(SEGMENT_BYTES_MIN, (long) records * OpenLoop.RECORD_BYTES / 1_000);
         try (RowlockCluster cluster =
-                RowlockCluster.direct(home.resolve("cluster"), 2, LaunchMode.SAME_HEAP.heap(), id -> settings)) {
+                RowlockCluster.direct(home.resolve("cluster"), 2, BenchTarget.HEAP, id -> settings)) {
             cluster.start();
             try (Admin admin = Admin.create(Map.of("bootstrap.servers", cluster.bootstrap()))) {
                 LargePartition warmUp =

@@ -61,7 +61,7 @@ public final class BucketContenders implements AutoCloseable {
     }
 
     private BenchTarget start(String name, Build build, Map<String, String> settings) {
-        BenchTarget node = BenchTarget.rowlock(name, build, settings, process -> {});
+        BenchTarget node = BenchTarget.rowlock(name, build, settings);
         nodes.add(node);
         node.createTopic(TOPIC, 12);
         return node;

@@ -30,7 +30,6 @@ import org.jspecify.annotations.Nullable;
 public final class OpenLoop {
     public static final String CLIENT_ID = "open-loop";
     public static final int RECORD_BYTES = 1_024;
-    public static final List<Double> PERCENTILES = List.of(50.0, 90.0, 99.0, 99.9, 99.99, 100.0);
 
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
@@ -47,22 +46,6 @@ public final class OpenLoop {
         this.nanosBetween = 1_000_000_000L / rate;
         this.records = records;
         this.latencies = new Latencies(rate, warmUp, records);
-    }
-
-    /** @param arguments bootstrap servers, topic, records per second, how many are not counted, records in all, consumers */
-    public static void main(String... arguments) {
-        Latencies latencies = latencies(
-                arguments[0],
-                arguments[1],
-                Integer.parseInt(arguments[2]),
-                Integer.parseInt(arguments[3]),
-                Integer.parseInt(arguments[4]),
-                Integer.parseInt(arguments[5]));
-        StringBuilder line = new StringBuilder("latencies in ms:");
-        for (double percentile : PERCENTILES) {
-            line.append(' ').append(latencies.millisAt(percentile));
-        }
-        System.out.println(line);
     }
 
     /**
@@ -105,6 +88,8 @@ public final class OpenLoop {
         try (Producer<byte[], byte[]> producer =
                 new KafkaProducer<>(config, new ByteArraySerializer(), new ByteArraySerializer())) {
             producer.partitionsFor(topic);
+            // The producer copies it at once. A new one for each record would add pauses of this JVM's collector.
+            ByteBuffer value = ByteBuffer.allocate(RECORD_BYTES);
             long begin = System.nanoTime();
             for (int i = 0; i < records; i++) {
                 int record = i;
@@ -112,15 +97,15 @@ public final class OpenLoop {
                 for (long left = due - System.nanoTime(); left > 0; left = due - System.nanoTime()) {
                     LockSupport.parkNanos(left);
                 }
-                byte[] value =
-                        ByteBuffer.allocate(RECORD_BYTES).putInt(i).putLong(due).array();
-                Future<RecordMetadata> unused = producer.send(new ProducerRecord<>(topic, value), (metadata, e) -> {
-                    if (e != null) {
-                        sendFailure.set(e);
-                    } else if (timesAcks) {
-                        latencies.add(record, System.nanoTime() - due);
-                    }
-                });
+                value.putInt(0, i).putLong(Integer.BYTES, due);
+                Future<RecordMetadata> unused =
+                        producer.send(new ProducerRecord<>(topic, value.array()), (metadata, e) -> {
+                            if (e != null) {
+                                sendFailure.set(e);
+                            } else if (timesAcks) {
+                                latencies.add(record, System.nanoTime() - due);
+                            }
+                        });
             }
             producer.flush();
         }

@@ -1,9 +1,11 @@
 package io.rowlock.bench.client;
 
+import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.IntFunction;
 import org.apache.kafka.clients.producer.Callback;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.Producer;
@@ -28,6 +30,20 @@ public final class StockProducer implements AutoCloseable {
 
     /** Sends records without keys as fast as possible, and returns the seconds until the last acknowledgement. */
     public double send(int records, int recordBytes) {
+        return send(records, recordBytes, number -> null);
+    }
+
+    /** Sends a record for each {@code step}-th key from {@code first} on, and below {@code end}. */
+    public void sendKeys(int first, int end, int step, int recordBytes) {
+        send(
+                (end - first + step - 1) / step,
+                recordBytes,
+                number -> ByteBuffer.allocate(Integer.BYTES)
+                        .putInt(first + number * step)
+                        .array());
+    }
+
+    private double send(int records, int recordBytes, IntFunction<byte @Nullable []> keys) {
         byte[] value = new byte[recordBytes];
         new Random(1).nextBytes(value);
         Callback callback = (metadata, e) -> {
@@ -37,7 +53,7 @@ public final class StockProducer implements AutoCloseable {
         };
         long begin = System.nanoTime();
         for (int i = 0; i < records && failure.get() == null; i++) {
-            Future<RecordMetadata> unused = producer.send(new ProducerRecord<>(topic, value), callback);
+            Future<RecordMetadata> unused = producer.send(new ProducerRecord<>(topic, keys.apply(i), value), callback);
         }
         producer.flush();
         if (failure.get() != null) {

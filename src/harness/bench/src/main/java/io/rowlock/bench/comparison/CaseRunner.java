@@ -61,7 +61,7 @@ public final class CaseRunner implements AutoCloseable {
         return runs < RUNS_TO_WARM_UP || (jitShare > WARM_JIT_SHARE && System.nanoTime() < endNanos);
     }
 
-    /** Returns the measures of one run, or NaNs if the broker cannot run the case. */
+    /** Returns the measures of one run. */
     public double[] run(BenchCase each, double scale) {
         return run(each, scale, "run", Supplier::get);
     }
@@ -80,9 +80,6 @@ public final class CaseRunner implements AutoCloseable {
     private double[] run(BenchCase each, double scale, String kind, Function<Supplier<double[]>, double[]> invoker) {
         BenchWorkload work = each.workload();
         runs++;
-        if (target.servers().isEmpty()) {
-            return work.measures().stream().mapToDouble(measure -> Double.NaN).toArray();
-        }
         long begin = System.nanoTime();
         String name = preparedTopic(work, scale);
         CpuUsage.awaitQuiet(target);

@@ -132,9 +132,6 @@ public final class SideBySide implements AutoCloseable {
 
     private void measure(BenchCase each, String series) {
         List<Side> sides = new ArrayList<>(List.of(Side.LEFT, Side.RIGHT));
-        if (each.floor() && !options.selfCheck()) {
-            sides.add(Side.FLOOR);
-        }
         sides.removeIf(side -> runs(series, side) >= options.pairs());
         CaseRunner.warmUp(sides.stream().map(side -> runner(side, each)).toList(), each, options.scale(), WARM_UP);
         for (int round = 0; round < options.pairs(); round++) {
@@ -164,7 +161,6 @@ public final class SideBySide implements AutoCloseable {
                         ? BenchTarget.kafka(each, "again")
                         : BenchTarget.rowlock(each, NodeVariant.packaged());
             case RIGHT -> BenchTarget.kafka(each, "Kafka");
-            case FLOOR -> BenchTarget.bare(each);
         };
     }
 

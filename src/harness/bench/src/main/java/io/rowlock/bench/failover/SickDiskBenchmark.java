@@ -1,7 +1,6 @@
 package io.rowlock.bench.failover;
 
 import io.rowlock.bench.broker.BenchTarget;
-import io.rowlock.bench.broker.LaunchMode;
 import io.rowlock.bench.cli.NumberOptions;
 import io.rowlock.bench.cli.UsageException;
 import io.rowlock.bench.client.OpenLoop;
@@ -67,14 +66,13 @@ public final class SickDiskBenchmark {
 
     /** Passes a new cluster of each broker, which is not started yet. */
     static void onBothBrokers(Consumer<BenchTarget> trial) {
-        RowlockCluster rowlock = RowlockCluster.direct(
-                BenchTarget.freshHome("sick-disk-rowlock"), 3, LaunchMode.SAME_HEAP.heap(), id -> Map.of());
+        RowlockCluster rowlock =
+                RowlockCluster.direct(BenchTarget.freshHome("sick-disk-rowlock"), 3, BenchTarget.HEAP, id -> Map.of());
         try (BenchTarget target =
                 new BenchTarget("Rowlock", rowlock.nodes(), Optional::empty, MIN_ISR, rowlock::close)) {
             trial.accept(target);
         }
-        KafkaCluster kafka =
-                KafkaCluster.in(BenchTarget.freshHome("sick-disk-kafka"), 3, LaunchMode.KAFKA_HEAP, Map.of());
+        KafkaCluster kafka = KafkaCluster.in(BenchTarget.freshHome("sick-disk-kafka"), 3, BenchTarget.HEAP, Map.of());
         try (BenchTarget target = new BenchTarget("Kafka", kafka.nodes(), Optional::empty, MIN_ISR, kafka::close)) {
             trial.accept(target);
         }

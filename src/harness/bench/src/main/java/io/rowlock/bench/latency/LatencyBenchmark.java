@@ -1,9 +1,7 @@
 package io.rowlock.bench.latency;
 
-import io.rowlock.bench.broker.BenchTarget;
 import io.rowlock.bench.cli.NumberOptions;
 import io.rowlock.bench.cli.UsageException;
-import io.rowlock.bench.client.OpenLoop;
 import io.rowlock.bench.machine.WarmMemory;
 import io.rowlock.bench.report.FinishedRuns;
 import io.rowlock.bench.report.Spread;
@@ -16,14 +14,13 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
-import java.util.Map;
-import org.apache.kafka.common.config.ConfigResource;
 
 /** Measures a stock producer's latency on Rowlock and on Apache Kafka, while segments roll and retention deletes them. */
 public final class LatencyBenchmark {
     public static final String USAGE = """
             latency [CASE...]   measures latency under a steady load. Without a case, it prints the stored runs
-              CASE              MB/s and partitions: 2-12, 20-12, 80-12, 2-1000, 20-1000, 80-1000 or 10-12-replicated
+              CASE              MB/s and partitions: 2-12, 20-12, 80-12, 2-1000, 20-1000, 80-1000 or 10-12-replicated,
+                                or 20-12 on Rowlock during: compaction, backup, replay, scrub or new-replica
               --seconds 300     how long each broker is measured. Shorter runs are printed, but not stored
               --only BROKER     Rowlock or Kafka
               --node JAR        another build's quarkus-run.jar, whose runs are not stored
@@ -32,12 +29,9 @@ public final class LatencyBenchmark {
     /** It outlasts several checkpoints, rolls and retention checks. */
     private static final int SECONDS = 300;
 
-    private static final int WARM_UP_SECONDS = 30;
     private static final int WARM_MEBIBYTES = 12_288;
-    private static final String TOPIC = "latency";
     private static final String ROWLOCK = "Rowlock";
     private static final String KAFKA = "Kafka";
-    private static final Map<String, String> SETTINGS = Map.of("log.retention.check.interval.ms", "30000");
     private static final Path RESULTS = ProjectLayout.root().resolve("docs/benchmarks");
 
     private final List<LatencyCase> cases = new ArrayList<>();
@@ -68,8 +62,11 @@ public final class LatencyBenchmark {
         FinishedRuns finished = stores ? FinishedRuns.in(RESULTS.resolve("latency.tsv")) : FinishedRuns.inMemory();
         for (LatencyCase each : benchmark.cases) {
             for (String broker : benchmark.brokers) {
-                finished.add(
-                        series(each, broker), benchmark.measure(each, broker).values());
+                if (broker.equals(ROWLOCK) || each.background() == null) {
+                    finished.add(
+                            series(each, broker),
+                            benchmark.measure(each, broker).values());
+                }
             }
         }
         System.out.print(table(finished));
@@ -83,26 +80,11 @@ public final class LatencyBenchmark {
     }
 
     private LatencyRun measure(LatencyCase each, String broker) throws IOException {
-        try (WarmMemory memory = WarmMemory.of(WARM_MEBIBYTES);
-                BenchTarget target = broker.equals(ROWLOCK)
-                        ? BenchTarget.rowlock(TOPIC, each.nodes(), node, SETTINGS)
-                        : BenchTarget.kafka(TOPIC, each.nodes(), SETTINGS)) {
-            target.createTopic(TOPIC, each.partitions());
-            target.writeToEach(TOPIC, each.partitions());
-            ConfigResource topic = new ConfigResource(ConfigResource.Type.TOPIC, TOPIC);
-            each.topicConfigs().forEach((key, value) -> target.setConfig(topic, key, value));
-            target.syncFileSystem();
-            int rate = each.recordsPerSecond();
-            LatencyRun run = LatencyRun.of(OpenLoop.latencies(
-                    target.bootstrap(),
-                    TOPIC,
-                    rate,
-                    rate * WARM_UP_SECONDS,
-                    Math.multiplyExact(rate, WARM_UP_SECONDS + seconds),
-                    each.nodes() == 1 ? 0 : 1));
+        try (WarmMemory memory = WarmMemory.of(WARM_MEBIBYTES)) {
+            LatencyTrial trial = new LatencyTrial(each, seconds);
+            LatencyRun run = broker.equals(ROWLOCK) ? trial.onRowlock(node) : trial.onKafka();
             System.err.println(
                     each.name() + " on " + broker + ", each second's longest latency in ms: " + run.timeline());
-            target.deleteTopicAndFiles(TOPIC);
             return run;
         }
     }

@@ -5,24 +5,34 @@ import io.rowlock.bench.client.OpenLoop;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A steady load of one stock producer.
  *
  * @param nodes with one, a latency ends with the acknowledgement. With three, it ends at a consumer
+ * @param background what the node does meanwhile. Such a case is compared with {@link #HEADLINE}, and not with Kafka
  */
-record LatencyCase(int megabytesPerSecond, int partitions, int nodes) {
+record LatencyCase(
+        int megabytesPerSecond,
+        int partitions,
+        int nodes,
+        @Nullable Background background) {
     /** The case of the README's plot. */
-    static final LatencyCase HEADLINE = new LatencyCase(20, 12, 1);
+    static final LatencyCase HEADLINE = new LatencyCase(20, 12, 1, null);
 
-    static final List<LatencyCase> ALL = List.of(
-            new LatencyCase(2, 12, 1),
-            HEADLINE,
-            new LatencyCase(80, 12, 1),
-            new LatencyCase(2, 1_000, 1),
-            new LatencyCase(20, 1_000, 1),
-            new LatencyCase(80, 1_000, 1),
-            new LatencyCase(10, 12, 3));
+    static final List<LatencyCase> ALL = Stream.concat(
+                    Stream.of(
+                            new LatencyCase(2, 12, 1, null),
+                            HEADLINE,
+                            new LatencyCase(80, 12, 1, null),
+                            new LatencyCase(2, 1_000, 1, null),
+                            new LatencyCase(20, 1_000, 1, null),
+                            new LatencyCase(80, 1_000, 1, null),
+                            new LatencyCase(10, 12, 3, null)),
+                    Stream.of(Background.values()).map(background -> new LatencyCase(20, 12, 1, background)))
+            .toList();
 
     /** A segment holds a partition's records of this long, and retention keeps them as long again. */
     private static final int SEGMENT_SECONDS = 60;
@@ -38,12 +48,15 @@ record LatencyCase(int megabytesPerSecond, int partitions, int nodes) {
     }
 
     String name() {
-        return megabytesPerSecond + "-" + partitions + (nodes == 1 ? "" : "-replicated");
+        return background != null
+                ? background.toString()
+                : megabytesPerSecond + "-" + partitions + (nodes == 1 ? "" : "-replicated");
     }
 
     String title() {
         return String.format(Locale.ROOT, "%d MB/s to %,d partitions", megabytesPerSecond, partitions)
-                + (nodes == 1 ? "" : ", 3 replicas, to a consumer");
+                + (nodes == 1 ? "" : ", 3 replicas, to a consumer")
+                + (background == null ? "" : ", during " + background.title());
     }
 
     int recordsPerSecond() {

@@ -1,6 +1,6 @@
 package io.rowlock.bench.link;
 
-import io.rowlock.bench.broker.LaunchMode;
+import io.rowlock.bench.broker.BenchTarget;
 import io.rowlock.systemtest.process.KafkaTool;
 import io.rowlock.systemtest.process.RunningCommand;
 import io.rowlock.testkit.port.FreePorts;
@@ -49,7 +49,7 @@ final class MirrorMaker implements AutoCloseable {
                 Files.createDirectories(home).resolve("worker.properties"),
                 WORKER.formatted(target, port, ProjectLayout.mirrorMakerPlugins(), home.resolve("offsets")));
         worker = RunningCommand.start(KafkaTool.command(
-                LaunchMode.KAFKA_HEAP,
+                BenchTarget.HEAP,
                 ProjectLayout.kafkaClassPath(),
                 "org.apache.kafka.connect.cli.ConnectStandalone",
                 List.of(settings.toString())));

@@ -2,7 +2,6 @@ package io.rowlock.bench.outbox;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import io.rowlock.bench.broker.LaunchMode;
 import io.rowlock.bench.comparison.SideBySide;
 import io.rowlock.systemtest.process.RunningCommand;
 import io.rowlock.systemtest.process.ServerProcess;
@@ -50,7 +49,7 @@ final class Service implements AutoCloseable {
         this.pipeline = pipeline;
         Pipeline.execute(pipeline.database(), TABLES);
         List<String> command = new ArrayList<>(List.of(ServerProcess.java()));
-        command.addAll(LaunchMode.GROWING_HEAP.heap());
+        command.addAll(List.of("-Xmx1g"));
         unusedChannels.forEach(channel -> command.add("-Dmp.messaging." + channel + ".enabled=false"));
         command.addAll(List.of(
                 "-Dkafka.bootstrap.servers=" + pipeline.bootstrap(),

@@ -2,7 +2,6 @@ package io.rowlock.bench.outbox;
 
 import io.rowlock.bench.broker.BenchTarget;
 import io.rowlock.bench.broker.Build;
-import io.rowlock.bench.broker.LaunchMode;
 import io.rowlock.bench.measure.CpuTime;
 import io.rowlock.systemtest.process.DebeziumPlugin;
 import io.rowlock.systemtest.process.KafkaTool;
@@ -87,7 +86,7 @@ final class Testbed implements AutoCloseable {
         PostgresAccess shop = postgres.createDatabase(databases.get(0));
         RowlockProcess node = RowlockProcess.in(
                 home.resolve(build.id()),
-                LaunchMode.SAME_HEAP.heap(),
+                BenchTarget.HEAP,
                 postgres.createDatabase(databases.get(1)).nodeSettings());
         node.useJar(build.node());
         closers.push(node::close);
@@ -131,7 +130,7 @@ final class Testbed implements AutoCloseable {
                 home.resolve("connector.properties"),
                 CONNECTOR.formatted(postgres.port(), database.user(), database.password()));
         RunningCommand connect = RunningCommand.start(KafkaTool.command(
-                LaunchMode.KAFKA_HEAP,
+                BenchTarget.HEAP,
                 ProjectLayout.kafkaClassPath(),
                 "org.apache.kafka.connect.cli.ConnectStandalone",
                 List.of(worker.toString(), connector.toString())));

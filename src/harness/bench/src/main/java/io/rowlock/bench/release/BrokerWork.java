@@ -6,23 +6,18 @@ import io.rowlock.bench.comparison.CaseRunner;
 import io.rowlock.bench.comparison.Contender;
 import io.rowlock.bench.comparison.Load;
 import io.rowlock.bench.comparison.LoadComparison;
-import io.rowlock.bench.machine.LimitedDisk;
-import io.rowlock.bench.retained.Replay;
 import io.rowlock.bench.service.CommittingGroups;
 import io.rowlock.bench.workload.BenchCase;
-import io.rowlock.bench.workload.WarmClientWorkload;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.function.Function;
 
 /** The work of stock clients on one broker. All kinds share the brokers, because warming up takes longer than measuring. */
 final class BrokerWork implements AutoCloseable {
-    private static final Set<Work> WITH_KAFKA = Set.of(Work.ASSIGN, Work.SUBSCRIBE, Work.CONSUME, Work.PRODUCE);
+    private static final Set<Work> KINDS = Set.of(Work.ASSIGN, Work.SUBSCRIBE, Work.CONSUME, Work.PRODUCE);
     private static final int GROUPS = 8;
     private static final int RUNS = 3;
     private static final double SCALE = 0.5;
@@ -36,18 +31,13 @@ final class BrokerWork implements AutoCloseable {
         this.turns = turns;
     }
 
-    static void measure(Set<Work> selected, List<Build> builds, Turns turns) throws IOException {
-        boolean needsKafka = !Collections.disjoint(selected, WITH_KAFKA);
-        if (!needsKafka && !selected.contains(Work.REPLAY)) {
+    static void measure(Set<Work> selected, List<Build> builds, Turns turns) {
+        if (Collections.disjoint(selected, KINDS)) {
             return;
         }
-        LimitedDisk disk = new LimitedDisk();
         try (BrokerWork work = new BrokerWork(turns)) {
-            builds.forEach(build -> work.brokers.add(BenchTarget.rowlock("release", build, Map.of(), disk::applyTo)));
-            List<BenchTarget> nodes = List.copyOf(work.brokers);
-            if (needsKafka) {
-                work.brokers.add(BenchTarget.kafka("release"));
-            }
+            builds.forEach(build -> work.brokers.add(BenchTarget.rowlock("release", build, Map.of())));
+            work.brokers.add(BenchTarget.kafka("release"));
             if (selected.contains(Work.PRODUCE)) {
                 work.compareCase(Work.PRODUCE, BenchCase.named("defaults-1k"), 4);
             }
@@ -59,9 +49,6 @@ final class BrokerWork implements AutoCloseable {
             }
             if (selected.contains(Work.ASSIGN)) {
                 work.compareCommits(Work.ASSIGN, target -> CommittingGroups.assigning(target, GROUPS), 3);
-            }
-            if (selected.contains(Work.REPLAY)) {
-                work.compareReplay(nodes, disk);
             }
         }
     }
@@ -89,39 +76,6 @@ final class BrokerWork implements AutoCloseable {
         } finally {
             loads.forEach(Load::close);
         }
-    }
-
-    private void compareReplay(List<BenchTarget> nodes, LimitedDisk disk) {
-        List<Replay> replays = nodes.stream().map(Replay::new).toList();
-        String title = "5,000 records/s of 1 KiB";
-        turns.compare(
-                Work.REPLAY,
-                title,
-                List.of(WarmClientWorkload.P99),
-                each(replays, replay -> () -> new double[] {replay.p99()}),
-                1,
-                3);
-        turns.compare(
-                Work.REPLAY,
-                title + " during a replay",
-                Replay.MEASURES,
-                each(replays, replay -> replay::measure),
-                0,
-                3);
-        turns.compare(
-                Work.REPLAY,
-                "the same on a disk of " + LimitedDisk.MEGABYTES_PER_SECOND + " MB/s",
-                Replay.MEASURES,
-                each(replays, replay -> () -> disk.during(replay::measure)),
-                0,
-                3);
-        replays.forEach(Replay::deleteTopics);
-    }
-
-    private static List<Contender> each(List<Replay> replays, Function<Replay, Callable<double[]>> run) {
-        return replays.stream()
-                .map(replay -> Contender.of(replay.target(), run.apply(replay)))
-                .toList();
     }
 
     @Override

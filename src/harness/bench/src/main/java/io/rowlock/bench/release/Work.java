@@ -6,7 +6,6 @@ import java.util.Locale;
 
 /** The kinds of work that the comparison measures, in the order of its table. */
 enum Work {
-    REPLAY,
     SERVICE,
     RELAY,
     QUIET,

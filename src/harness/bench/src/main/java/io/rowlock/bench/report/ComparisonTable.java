@@ -23,15 +23,6 @@ public final class ComparisonTable {
         for (int i = 0; i < measures.size(); i++) {
             int column = i;
             append(rows, i == 0 ? title : "", measures.get(i), pairs.left(), pairs.right(), run -> run[column]);
-            if (!pairs.floor().isEmpty() && !measures.get(i).startsWith("PostgreSQL")) {
-                append(
-                        rows,
-                        "",
-                        "a bare loop in its place: " + measures.get(i),
-                        pairs.floor(),
-                        pairs.right(),
-                        run -> run[column]);
-            }
         }
         return rows.toString();
     }
@@ -46,9 +37,7 @@ public final class ComparisonTable {
             ToDoubleFunction<double[]> value) {
         Spread ours = Spread.of(left, value);
         Spread theirs = Spread.of(right, value);
-        String ratio = theirs.median() == 0 || Double.isNaN(theirs.median())
-                ? ""
-                : Spread.number(ours.median() / theirs.median());
+        String ratio = theirs.median() == 0 ? "" : Spread.number(ours.median() / theirs.median());
         rows.append("| %s | %s | %s | %s | %s |\n".formatted(work, measure, ours, theirs, ratio));
     }
 }

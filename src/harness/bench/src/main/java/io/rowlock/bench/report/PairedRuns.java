@@ -8,16 +8,13 @@ import java.util.stream.DoubleStream;
 /**
  * The runs of both sides of one case at one scale. The n-th runs of the sides form a pair. Each stored run starts with
  * its scale, because runs of different sizes are not comparable.
- *
- * @param floor the runs of the {@code BareBroker}, which most cases lack
  */
-public record PairedRuns(double scale, List<double[]> left, List<double[]> right, List<double[]> floor) {
+public record PairedRuns(double scale, List<double[]> left, List<double[]> right) {
 
     /** The side that a run measured. */
     public enum Side {
         LEFT,
-        RIGHT,
-        FLOOR;
+        RIGHT;
 
         /** Returns the series name under which this side's runs of a case are stored. */
         public String of(String name) {
@@ -28,10 +25,7 @@ public record PairedRuns(double scale, List<double[]> left, List<double[]> right
     /** Returns the runs at one scale, in order. */
     public static PairedRuns of(String name, double scale, FinishedRuns finished) {
         return new PairedRuns(
-                scale,
-                runs(Side.LEFT.of(name), scale, finished),
-                runs(Side.RIGHT.of(name), scale, finished),
-                runs(Side.FLOOR.of(name), scale, finished));
+                scale, runs(Side.LEFT.of(name), scale, finished), runs(Side.RIGHT.of(name), scale, finished));
     }
 
     /** Returns the runs at the largest stored scale, which may be none. */
@@ -64,6 +58,6 @@ public record PairedRuns(double scale, List<double[]> left, List<double[]> right
 
     /** Without the half of an interrupted pair. */
     public PairedRuns completePairs() {
-        return new PairedRuns(scale, left.subList(0, count()), right.subList(0, count()), floor);
+        return new PairedRuns(scale, left.subList(0, count()), right.subList(0, count()));
     }
 }

@@ -21,7 +21,6 @@ final class QuickResults {
             List.of("defaults-1k", BenchWorkload.MB_PER_SECOND),
             List.of("defaults-1000", BenchWorkload.MB_PER_SECOND),
             List.of("defaults-replicated", BenchWorkload.MB_PER_SECOND),
-            List.of("defaults-latency", WarmClientWorkload.P99),
             List.of("defaults-consume", WarmClientWorkload.TOTAL_CPU),
             List.of("defaults-slow-sync", BenchWorkload.MB_PER_SECOND));
 

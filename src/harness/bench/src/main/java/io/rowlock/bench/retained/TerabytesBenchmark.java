@@ -1,7 +1,6 @@
 package io.rowlock.bench.retained;
 
 import io.rowlock.bench.broker.BenchTarget;
-import io.rowlock.bench.client.OpenLoop;
 import io.rowlock.bench.measure.ProcessMemory;
 import io.rowlock.bench.report.Spread;
 import io.rowlock.systemtest.process.ServerProcess;
@@ -26,14 +25,13 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 public final class TerabytesBenchmark {
 
     public static final String USAGE = """
-            terabytes     measures heap, latency, seeks and the start after kill -9, with 0.2 TB and 2 TB in sparse files
+            terabytes     measures heap, seeks and the start after kill -9, with 0.2 TB and 2 TB in sparse files
             """;
 
     private static final TopicPartition PARTITION = new TopicPartition("retained", 0);
     private static final int SEGMENTS_PER_TERABYTE = 932;
     private static final int SEEKS = 150;
     private static final int RUNS = 3;
-    private static final int RATE = 5_000;
 
     private final Map<String, Spread> results = new LinkedHashMap<>();
     private final long firstTimestamp =
@@ -62,12 +60,6 @@ public final class TerabytesBenchmark {
             ServerProcess node = target.server();
             fill(target);
             measureSeeks(target.bootstrap());
-            IntToDoubleFunction p99 =
-                    run -> OpenLoop.latencies(target.bootstrap(), PARTITION.topic(), RATE, RATE, 3 * RATE, 1)
-                            .millisAt(99);
-            // This warms the node up.
-            OpenLoop.latencies(target.bootstrap(), PARTITION.topic(), RATE, 0, 10 * RATE, 1);
-            record("end-to-end p99 at 5,000 records/s, ms", RUNS, p99);
             record("live heap, MiB", RUNS, run -> ProcessMemory.liveHeap(node.pid()) / (1 << 20));
             record(
                     "from kill -9 to the next acknowledged record, ms",

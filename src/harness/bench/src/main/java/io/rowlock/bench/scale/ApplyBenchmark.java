@@ -1,6 +1,6 @@
 package io.rowlock.bench.scale;
 
-import io.rowlock.bench.broker.LaunchMode;
+import io.rowlock.bench.broker.BenchTarget;
 import io.rowlock.bench.cli.UsageException;
 import io.rowlock.bench.report.Spread;
 import io.rowlock.systemtest.process.RowlockProcess;
@@ -56,7 +56,7 @@ public final class ApplyBenchmark {
                 Files.createDirectories(home).resolve("topics.yaml"),
                 IntStream.range(0, TOPICS).mapToObj(TOPIC::formatted).collect(Collectors.joining()));
         RowlockProcess command = RowlockProcess.in(home.resolve("command"), List.of(), Map.of());
-        try (RowlockProcess node = RowlockProcess.in(home.resolve("node"), LaunchMode.SAME_HEAP.heap(), Map.of())) {
+        try (RowlockProcess node = RowlockProcess.in(home.resolve("node"), BenchTarget.HEAP, Map.of())) {
             node.start();
             String[] apply = {"apply", "-f", file.toString(), "--yes", "-b", node.bootstrap()};
             double creation = seconds(command, apply);

@@ -1,6 +1,6 @@
 package io.rowlock.bench.security;
 
-import io.rowlock.bench.broker.LaunchMode;
+import io.rowlock.bench.broker.BenchTarget;
 import io.rowlock.systemtest.process.CommandResult;
 import io.rowlock.systemtest.process.KafkaProcess;
 import io.rowlock.systemtest.process.ServerProcess;
@@ -64,7 +64,7 @@ public final class TlsListeners {
                 ports.get(0),
                 ports.get(1),
                 home.resolve("kafka"),
-                LaunchMode.KAFKA_HEAP,
+                BenchTarget.HEAP,
                 Map.of(
                         "listeners",
                         "PLAINTEXT://127.0.0.1:" + ports.get(0) + ",CONTROLLER://127.0.0.1:" + ports.get(1)

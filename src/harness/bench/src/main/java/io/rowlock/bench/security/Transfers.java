@@ -2,7 +2,6 @@ package io.rowlock.bench.security;
 
 import io.rowlock.bench.measure.CpuTime;
 import io.rowlock.systemtest.process.ServerProcess;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -10,56 +9,35 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Produces and consumes records of 1 KiB in a topic of one partition, with stock clients at their defaults.
+ * Produces records of 1 KiB to a topic of one partition, with a stock producer at its defaults.
  *
- * @param brokers each has a replica, and the costs are those of all
+ * @param brokers each has a replica
  * @param client the settings of every client
  */
 record Transfers(List<? extends ServerProcess> brokers, Map<String, Object> client) {
 
-    Transfers(ServerProcess broker, Map<String, Object> client) {
-        this(List.of(broker), client);
-    }
-
-    static final String TOPIC_PREFIX = "transfer-";
-
     private static final int RECORD_BYTES = 1_024;
 
-    /** The broker's CPU time and the wall time of one direction. */
-    record Cost(double cpuSecondsPerGb, double megabytesPerSecond) {}
-
-    record Costs(Cost produce, Cost consume) {}
-
-    Costs run(int records, int reads) throws ExecutionException, InterruptedException {
-        String topic = TOPIC_PREFIX + UUID.randomUUID();
+    /** Returns the CPU seconds of all brokers per GB. */
+    double run(int records) throws ExecutionException, InterruptedException {
+        String topic = "transfer-" + UUID.randomUUID();
         try (Admin admin = Admin.create(client)) {
             admin.createTopics(List.of(new NewTopic(topic, 1, (short) brokers.size())
                             .configs(Map.of("file.delete.delay.ms", "0"))))
                     .all()
                     .get();
-            Costs costs = new Costs(
-                    measure(records, () -> produce(topic, records)),
-                    measure(reads * records, () -> consume(topic, records, reads)));
+            double before = cpuSeconds();
+            produce(topic, records);
+            double seconds = cpuSeconds() - before;
             admin.deleteTopics(List.of(topic)).all().get();
-            return costs;
+            return seconds * 1e9 / ((double) records * RECORD_BYTES);
         }
-    }
-
-    private Cost measure(int records, Runnable transfer) {
-        double cpuBefore = cpuSeconds();
-        long start = System.nanoTime();
-        transfer.run();
-        double bytes = (double) records * RECORD_BYTES;
-        return new Cost((cpuSeconds() - cpuBefore) * 1e9 / bytes, bytes * 1e3 / (double) (System.nanoTime() - start));
     }
 
     private double cpuSeconds() {
@@ -79,19 +57,6 @@ record Transfers(List<? extends ServerProcess> brokers, Map<String, Object> clie
         }
         if (failure.get() != null) {
             throw new IllegalStateException("The broker rejected a record", failure.get());
-        }
-    }
-
-    private void consume(String topic, int records, int reads) {
-        try (var consumer = new KafkaConsumer<>(client, new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
-            TopicPartition partition = new TopicPartition(topic, 0);
-            consumer.assign(List.of(partition));
-            for (int pass = 0; pass < reads; pass++) {
-                consumer.seek(partition, 0);
-                for (int read = 0; read < records; ) {
-                    read += consumer.poll(Duration.ofSeconds(1)).count();
-                }
-            }
         }
     }
 }

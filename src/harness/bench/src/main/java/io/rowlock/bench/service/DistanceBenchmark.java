@@ -1,7 +1,6 @@
 package io.rowlock.bench.service;
 
 import io.rowlock.bench.broker.BenchTarget;
-import io.rowlock.bench.broker.LaunchMode;
 import io.rowlock.bench.cli.NumberOptions;
 import io.rowlock.bench.comparison.LoadComparison;
 import io.rowlock.bench.transaction.SmallTransactions;
@@ -116,7 +115,7 @@ public final class DistanceBenchmark implements AutoCloseable {
         for (int id = 1; id <= NODES; id++) {
             int peerPort = FreePorts.take();
             RowlockProcess node =
-                    RowlockProcess.in(home.resolve("node-" + id), LaunchMode.SAME_HEAP.heap(), postgres.nodeSettings());
+                    RowlockProcess.in(home.resolve("node-" + id), BenchTarget.HEAP, postgres.nodeSettings());
             node.set("rowlock.node-id", Integer.toString(id));
             node.set("rowlock.listeners.peer.port", Integer.toString(peerPort));
             node.set("rowlock.listeners.peer.advertised-port", Integer.toString(delayed(peerPort)));
@@ -134,7 +133,7 @@ public final class DistanceBenchmark implements AutoCloseable {
         List<KafkaProcess> nodes = KafkaCluster.in(
                         home.resolve("kafka"),
                         NODES,
-                        LaunchMode.KAFKA_HEAP,
+                        BenchTarget.HEAP,
                         Map.of(
                                 "inter.broker.listener.name",
                                 "PEER",

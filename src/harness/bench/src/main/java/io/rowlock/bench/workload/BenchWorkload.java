@@ -1,17 +1,11 @@
 package io.rowlock.bench.workload;
 
 import io.rowlock.bench.broker.BenchTarget;
-import io.rowlock.bench.broker.LaunchMode;
 import java.util.List;
 
 /** The load that one run puts on a broker, and the measures that it takes. */
 public interface BenchWorkload {
-    String CPU_PER_GB = "broker CPU, s per GB";
     String MB_PER_SECOND = "throughput, MB/s";
-    String POSTGRES_CPU_PER_GB = "PostgreSQL CPU, s per GB";
-
-    /** The measures of most workloads that move records. */
-    List<String> THROUGHPUT = List.of(CPU_PER_GB, MB_PER_SECOND, POSTGRES_CPU_PER_GB);
 
     /** Returns the title for tables. */
     String title();
@@ -43,11 +37,6 @@ public interface BenchWorkload {
     /** Whether all runs of a case share one topic, which is then prepared once. */
     default boolean reusesTopic() {
         return false;
-    }
-
-    /** How the brokers are started. */
-    default LaunchMode launch() {
-        return LaunchMode.SAME_HEAP;
     }
 
     /** Returns additional options for the brokers' JVMs. */

@@ -8,8 +8,6 @@ import java.util.function.DoubleSupplier;
 /** A workload whose clients run in the benchmark's JVM, and whose CPU time includes PostgreSQL's. */
 public interface WarmClientWorkload extends BenchWorkload {
     String TOTAL_CPU = "CPU, s per GB";
-    String P99 = "end-to-end p99, ms";
-    String MILLION_RECORDS = "million records per second";
 
     @Override
     default List<String> measures() {

@@ -2,33 +2,23 @@ package io.rowlock.bench.comparison;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assertions.within;
 
-import io.rowlock.bench.broker.BenchTarget;
 import io.rowlock.bench.cli.NumberOptions;
 import io.rowlock.bench.cli.UsageException;
-import io.rowlock.bench.client.LoadGenerator;
 import io.rowlock.bench.measure.CpuCategory;
 import io.rowlock.bench.measure.CpuTime;
 import io.rowlock.bench.report.ComparisonTable;
 import io.rowlock.bench.report.PairedRuns;
 import io.rowlock.bench.report.Spread;
-import io.rowlock.bench.scale.OffsetTableBenchmark;
 import io.rowlock.bench.workload.BenchCase;
-import io.rowlock.systemtest.load.TableUse;
-import java.nio.file.Path;
-import java.sql.Connection;
-import java.sql.ResultSet;
-import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class MeasuringTest {
-    private static final BenchCase ONE_KIB = BenchCase.named("produce-1k");
+    private static final BenchCase ONE_KIB = BenchCase.named("defaults-1k");
 
     @Test
     void theMedianIsTheMiddleOrBetweenTheTwoMiddles() {
@@ -45,68 +35,24 @@ class MeasuringTest {
 
     @Test
     void theRatioIsOursOverTheirs() {
-        assertThat(ComparisonTable.rows(ONE_KIB, new PairedRuns(1, runs(1), runs(4), runs(0.8))))
-                .contains(
-                        "| a bare loop in its place: broker CPU, s per GB | 0.80 (0.80 to 0.80) | 4.00 (4.00 to 4.00) | 0.20 |")
-                .contains("| broker CPU, s per GB | 1.00 (1.00 to 1.00) | 4.00 (4.00 to 4.00) | 0.25 |")
-                .contains("| PostgreSQL CPU, s per GB | 0.00 (0.00 to 0.00) | 0.00 (0.00 to 0.00) |  |");
+        assertThat(ComparisonTable.rows(ONE_KIB, new PairedRuns(1, runs(1), runs(4))))
+                .contains("| CPU, s per GB | 1.00 (1.00 to 1.00) | 4.00 (4.00 to 4.00) | 0.25 |");
     }
 
     @Test
     void casesWithTheSameSetupShareBrokers() {
         List<BenchCase> cases = ComparisonOptions.parse(
-                        "--cases", "produce-1k,latency,idle,produce-1k-20000,tail-1,replicate-1k")
+                        "--cases",
+                        "defaults-1k,defaults-slow-sync,partition-memory,defaults-consume,defaults-replicated")
                 .cases();
         assertThat(BenchCase.bySetup(cases))
                 .extracting(sharing ->
                         sharing.stream().map(BenchCase::name).toList().toString())
-                .containsExactly("[produce-1k, tail-1]", "[latency]", "[idle]", "[produce-1k-20000]", "[replicate-1k]");
-    }
-
-    @Test
-    void theBareLoopWritesWhatAStockProducerSends() {
-        BenchCase synced = BenchCase.named("synced-against-unsynced");
-        try (BenchTarget bare = BenchTarget.bare(synced)) {
-            bare.createTopic("floor", 3);
-            bare.writeToEach("floor", 3);
-            Path files = bare.server().dataDirectory().resolve("floor");
-            assertThat(files.toFile().listFiles()).hasSize(3).allMatch(file -> file.length() > 100);
-            bare.deleteTopic("floor");
-            assertThat(files).doesNotExist();
-        }
-    }
-
-    @Test
-    void bareLoopsReplicateAndAStockConsumerReadsFromThem() {
-        try (BenchTarget bare = BenchTarget.bare(BenchCase.named("replicate-1k"))) {
-            bare.createTopic("floor", 3);
-            bare.writeToEach("floor", 3);
-            bare.writeToEach("floor", 3);
-            assertThat(bare.servers())
-                    .hasSize(3)
-                    .allSatisfy(node -> assertThat(node.dataDirectory()
-                                    .resolve("floor")
-                                    .toFile()
-                                    .listFiles())
-                            .hasSize(3)
-                            .allMatch(file -> file.length() > 300));
-            assertThat(LoadGenerator.consume(bare, "floor", 2)).isPositive();
-        }
-    }
-
-    @Test
-    void bareBrokerStoresCommitsInPostgres() throws SQLException {
-        try (BenchTarget bare = BenchTarget.bare(BenchCase.named("commit-1"))) {
-            bare.createTopic("floor", 1);
-            assertThat(LoadGenerator.commit(bare, "floor", 1, 20)).isPositive();
-            try (Connection connection = bare.postgres().orElseThrow().connect();
-                    ResultSet row = connection
-                            .createStatement()
-                            .executeQuery("SELECT committed_offset FROM public.bare_loop")) {
-                assertThat(row.next()).isTrue();
-                assertThat(row.getLong(1)).isEqualTo(19);
-            }
-        }
+                .containsExactly(
+                        "[defaults-1k, defaults-consume]",
+                        "[defaults-slow-sync]",
+                        "[partition-memory]",
+                        "[defaults-replicated]");
     }
 
     @Test
@@ -129,19 +75,6 @@ class MeasuringTest {
     }
 
     @Test
-    void parsesTheSummaryLineInsteadOfProgressLines() {
-        String output = """
-                62465 records sent, 12493.0 records/sec (12.20 MB/sec), 1789.7 ms avg latency, 2000.0 ms max latency.
-                100000 records sent, 50000.0 records/sec (48.83 MB/sec), 400.12 ms avg latency, 700.00 ms max latency, 390 ms 50th, 600 ms 95th, 650 ms 99th, 690 ms 99.9th.
-                """;
-        LoadGenerator.Measured measured = LoadGenerator.produced(output, 1_024, 100_000);
-        assertThat(measured.megabytesPerSecond()).isEqualTo(51.2, within(1e-9));
-        assertThat(measured.p99Ms()).isEqualTo(650);
-        assertThatThrownBy(() -> LoadGenerator.produced(output, 1_024, 62_465))
-                .isInstanceOf(IllegalStateException.class);
-    }
-
-    @Test
     void cpuTimeGrowsWithWork() {
         double before = CpuTime.ofProcess(ProcessHandle.current().pid());
         long sum = 0;
@@ -155,8 +88,8 @@ class MeasuringTest {
     @Test
     void parsesOrRejectsTheCommandLine() {
         ComparisonOptions options = ComparisonOptions.parse(
-                "--cases", "consume-1k,produce-1k", "--pairs", "7", "--scale", "0.5", "--self-check");
-        assertThat(options.cases()).extracting(BenchCase::name).containsExactly("consume-1k", "produce-1k");
+                "--cases", "defaults-consume,defaults-1k", "--pairs", "7", "--scale", "0.5", "--self-check");
+        assertThat(options.cases()).extracting(BenchCase::name).containsExactly("defaults-consume", "defaults-1k");
         assertThat(options.pairs()).isEqualTo(7);
         assertThat(options.scale()).isEqualTo(0.5);
         assertThat(options.selfCheck()).isTrue();
@@ -168,10 +101,10 @@ class MeasuringTest {
     }
 
     @Test
-    void quickModeMeasuresItsCasesAgainWithoutTheFloor() {
+    void quickModeMeasuresItsCasesAgain() {
         ComparisonOptions options = ComparisonOptions.parse("--quick");
 
-        assertThat(options.cases()).isEqualTo(BenchCase.QUICK).noneMatch(BenchCase::floor);
+        assertThat(options.cases()).isEqualTo(BenchCase.QUICK);
         assertThat(options.discardsRuns()).isTrue();
         assertThat(ComparisonOptions.parse("--remeasure").discardsRuns()).isTrue();
         assertThat(ComparisonOptions.parse("--quick", "--pairs", "0").discardsRuns())
@@ -189,12 +122,5 @@ class MeasuringTest {
                 }) {
             assertThatThrownBy(() -> NumberOptions.parse(defaults, wrong)).isInstanceOf(UsageException.class);
         }
-    }
-
-    @Test
-    void omitsTablesWithoutUpdates() {
-        Map<String, TableUse> tables =
-                new TreeMap<>(Map.of("busy", new TableUse(40_960, 1_000, 995), "quiet", new TableUse(8_192, 0, 0)));
-        assertThat(OffsetTableBenchmark.table(tables)).endsWith("| --- |\n| busy | 40 | 1000 | 99.5 % |\n");
     }
 }

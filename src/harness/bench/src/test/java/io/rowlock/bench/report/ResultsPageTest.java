@@ -10,7 +10,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class ResultsPageTest {
-    private static final BenchCase FIRST = BenchCase.named("produce-1k");
+    private static final BenchCase FIRST = BenchCase.named("partition-memory");
 
     @Test
     void docsMatchTheStoredRuns() throws IOException {
@@ -48,8 +48,6 @@ class ResultsPageTest {
         finished.note("machine 2");
         finished.add(Side.LEFT.of("defaults-1k"), PairedRuns.withScale(1, 1, 180));
         finished.add(Side.RIGHT.of("defaults-1k"), PairedRuns.withScale(1, 2, 200));
-        finished.add(Side.LEFT.of("defaults-latency"), PairedRuns.withScale(1, 12, 3));
-        finished.add(Side.RIGHT.of("defaults-latency"), PairedRuns.withScale(1, 16, 3));
         finished.add(Side.LEFT.of("defaults-slow-sync"), PairedRuns.withScale(1, 1, 100));
         finished.add(Side.RIGHT.of("defaults-slow-sync"), PairedRuns.withScale(1, 2, 190));
 
@@ -61,7 +59,7 @@ class ResultsPageTest {
                 .contains("| 180 (180 to 180) | 200 (200 to 200) | 0.90 |", "Measured on machine 2;")
                 .doesNotContain("machine 1");
         assertThat(files.get("README.md"))
-                .contains("| higher | 180 | 200 |", "| lower | 12.0 | 16.0 |")
+                .contains("| higher | 180 | 200 |")
                 .contains("2 ms added to each sync | throughput, MB/s | higher | 100 | 190 |");
         assertThat(files.get("defaults.svg")).contains("defaults-1k: CPU, s per GB", ">0.90<");
     }

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
@@ -48,6 +49,10 @@ public abstract class S3Server implements AutoCloseable {
         RequiredTool.isThere(
                 Files.isExecutable(file), program, "micromamba create -p " + home + " -c conda-forge " + condaPackage);
         return file.toString();
+    }
+
+    public long pid() {
+        return Objects.requireNonNull(process).pid();
     }
 
     public String endpoint() {
