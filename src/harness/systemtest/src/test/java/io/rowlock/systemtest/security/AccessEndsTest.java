@@ -231,6 +231,8 @@ class AccessEndsTest {
         node.process().stop();
         node.process().start();
 
+        Wait.until(
+                "HTTP is served", () -> send(ADMIN, "GET", "/api/v1/topics", "").statusCode() != 503);
         assertThat(node.process().standardOutput())
                 .contains("The user admin was not created. An administrator has deleted it.");
         assertThat(send(ADMIN, "GET", "/api/v1/topics", "").statusCode()).isEqualTo(401);

@@ -6,6 +6,7 @@ import io.rowlock.systemtest.Clients;
 import io.rowlock.systemtest.process.RowlockProcess;
 import io.rowlock.systemtest.process.ServerProcess;
 import io.rowlock.testkit.tier.SafetyTier;
+import io.rowlock.testkit.wait.Wait;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,6 +17,7 @@ import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
@@ -312,9 +314,11 @@ class OrdinaryYearTest extends Year {
         Archive archive = new Archive(site);
         String topic = Clients.topic(site.cluster, "reports", 1, Map.of());
         List<TopicPartition> partitions = Clients.partitions(topic, 1);
-        Clients.done(site.admin
-                .alterConsumerGroupOffsets("reporting", Map.of(partitions.get(0), new OffsetAndMetadata(0)))
-                .all());
+        Wait.await("the coordinator knows the topic")
+                .ignoreExceptionsMatching(e -> e.getCause() instanceof UnknownTopicOrPartitionException)
+                .untilAsserted(() -> Clients.done(site.admin
+                        .alterConsumerGroupOffsets("reporting", Map.of(partitions.get(0), new OffsetAndMetadata(0)))
+                        .all()));
         Clients.fill(site.cluster, partitions, 1_010);
         site.rowlock("cluster config --config log.retention.ms=1000 --yes").expectSuccess();
         try {
