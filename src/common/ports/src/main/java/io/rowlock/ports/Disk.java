@@ -77,6 +77,11 @@ public interface Disk {
     /** Deletes a file or an empty directory; does nothing if there is none. */
     void deleteIfExists(Path path) throws IOException;
 
+    /** Like {@link #deleteIfExists}, for a file that nobody has open. A large one may free its space over the next seconds. */
+    default void deleteUnused(Path file) throws IOException {
+        deleteIfExists(file);
+    }
+
     /** Makes creations, renames and deletions in {@code directory} durable. */
     void syncDirectory(Path directory) throws IOException;
 

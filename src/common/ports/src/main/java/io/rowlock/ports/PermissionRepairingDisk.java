@@ -154,6 +154,11 @@ public final class PermissionRepairingDisk implements Disk {
     }
 
     @Override
+    public void deleteUnused(Path file) throws IOException {
+        run(file, () -> disk.deleteUnused(file));
+    }
+
+    @Override
     public void syncDirectory(Path directory) throws IOException {
         run(directory, () -> disk.syncDirectory(directory));
     }

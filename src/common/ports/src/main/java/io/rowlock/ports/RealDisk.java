@@ -37,18 +37,20 @@ public final class RealDisk implements Disk {
     private final String pageCacheId = bootId();
     private final DiskErrors errors = new DiskErrors(SystemErrors.load());
     private final boolean isPrivate;
+    private final SpaceReclaimer reclaimer;
 
     public RealDisk() {
-        this(true);
+        this(true, new SpaceReclaimer());
     }
 
-    private RealDisk(boolean isPrivate) {
+    RealDisk(boolean isPrivate, SpaceReclaimer reclaimer) {
         this.isPrivate = isPrivate;
+        this.reclaimer = reclaimer;
     }
 
     /** A disk whose new files follow the umask, for a directory that processes of several users share. */
     public static RealDisk shared() {
-        return new RealDisk(false);
+        return new RealDisk(false, new SpaceReclaimer());
     }
 
     /** Falls back to a random id, so that each process assumes a new page cache. That is always safe. */
@@ -232,6 +234,24 @@ public final class RealDisk implements Disk {
             Files.deleteIfExists(path);
         } else {
             SharingViolations.retry(() -> Files.deleteIfExists(path));
+        }
+    }
+
+    @Override
+    public void deleteUnused(Path file) throws IOException {
+        if (!reclaimer.accepts(file)) {
+            deleteIfExists(file);
+            return;
+        }
+        FileChannel blocks = FileChannel.open(file, StandardOpenOption.WRITE);
+        try {
+            Files.delete(file);
+            // A power loss could otherwise bring the name back, with only a part of the content.
+            syncDirectory(file.toAbsolutePath().resolveSibling(""));
+            reclaimer.free(blocks);
+        } catch (IOException | OutOfMemoryError e) {
+            blocks.close();
+            throw e;
         }
     }
 

@@ -3,6 +3,7 @@ package io.rowlock.log.directory;
 import io.rowlock.log.LogEnvironment;
 import io.rowlock.log.TopicPartition;
 import io.rowlock.log.file.Base64Uuid;
+import io.rowlock.log.file.FileHandleCache;
 import io.rowlock.log.file.LogFiles;
 import io.rowlock.log.file.PartitionMetadataFile;
 import io.rowlock.ports.Disk;
@@ -22,12 +23,14 @@ final class PartitionDirectories {
 
     private final Disk disk;
     private final RandomSource random;
+    private final FileHandleCache fileHandles;
     private final Path root;
     private final CaseConflicts caseConflicts;
 
     PartitionDirectories(LogEnvironment environment, Path root, CaseConflicts caseConflicts) {
         this.disk = environment.disk();
         this.random = environment.random();
+        this.fileHandles = environment.fileHandles();
         this.root = root;
         this.caseConflicts = caseConflicts;
     }
@@ -82,7 +85,7 @@ final class PartitionDirectories {
         Path deleted = exists(partition) ? markDeleted(partition) : null;
         caseConflicts.release(partition);
         if (deleted != null) {
-            purge(deleted);
+            purge(deleted, !fileHandles.hasReadersIn(path(partition)));
         }
     }
 
@@ -90,7 +93,7 @@ final class PartitionDirectories {
     void purgeDeleted(Set<String> names) throws IOException {
         for (String name : names) {
             if (LogFiles.isDeletedDirectory(name)) {
-                purge(root.resolve(name));
+                purge(root.resolve(name), false);
             }
         }
     }
@@ -103,9 +106,13 @@ final class PartitionDirectories {
         return deleted;
     }
 
-    private void purge(Path deletedDirectory) throws IOException {
+    private void purge(Path deletedDirectory, boolean inSteps) throws IOException {
         for (String name : disk.list(deletedDirectory)) {
-            disk.deleteIfExists(deletedDirectory.resolve(name));
+            if (inSteps) {
+                disk.deleteUnused(deletedDirectory.resolve(name));
+            } else {
+                disk.deleteIfExists(deletedDirectory.resolve(name));
+            }
         }
         disk.deleteIfExists(deletedDirectory);
     }

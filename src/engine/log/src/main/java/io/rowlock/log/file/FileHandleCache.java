@@ -1,7 +1,10 @@
 package io.rowlock.log.file;
 
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
@@ -41,6 +44,9 @@ public final class FileHandleCache {
 
     /** The evictable files. Each stores its slot in this list. Guarded by this. */
     private final List<SegmentFile> files = new ArrayList<>();
+
+    /** The files that only readers keep open. Guarded by this. */
+    private final Set<SegmentFile> pinned = new HashSet<>();
 
     /** The clock hand: the slot to examine next. Guarded by this. */
     private int hand;
@@ -153,12 +159,19 @@ public final class FileHandleCache {
     /** Unregisters a file whose handle was closed. */
     synchronized void onClosed(SegmentFile file) {
         remove(file);
+        pinned.remove(file);
         open--;
     }
 
     /** Exempts the file from eviction. Its last user closes the handle. */
     synchronized void pin(SegmentFile file) {
         remove(file);
+        pinned.add(file);
+    }
+
+    /** Whether a segment of the closed log in this directory still has readers. */
+    public synchronized boolean hasReadersIn(Path directory) {
+        return pinned.stream().anyMatch(file -> file.path().startsWith(directory));
     }
 
     private void remove(SegmentFile file) {

@@ -132,6 +132,11 @@ public final class SegmentFile implements DiskFile {
         return references > 1;
     }
 
+    /** Whether the last reference is gone, so that nobody can read the file again. */
+    public boolean isReleased() {
+        return references == 0;
+    }
+
     /** Releases a reference. The last release closes the file. */
     public void release() throws IOException {
         int left = (int) REFERENCES.getAndAdd(this, -1) - 1;

@@ -235,7 +235,11 @@ final class SegmentFileSet {
 
     /** Deletes the files that {@link #renameForDeletion} renamed. */
     void delete(boolean withSnapshot) throws IOException {
-        disk.deleteIfExists(data.path());
+        if (data.isReleased()) {
+            disk.deleteUnused(data.path());
+        } else {
+            disk.deleteIfExists(data.path());
+        }
         disk.deleteIfExists(index());
         disk.deleteIfExists(timeIndex());
         disk.deleteIfExists(current(LogFiles.transactionIndex(directory, baseOffset)));

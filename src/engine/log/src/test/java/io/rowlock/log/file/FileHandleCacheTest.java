@@ -248,8 +248,13 @@ class FileHandleCacheTest {
             written("other" + i);
         }
         assertThat(read(file)).isEqualTo("read");
+        assertThat(file.isReleased()).isFalse();
+        assertThat(openFiles.hasReadersIn(ROOT)).isTrue();
+        assertThat(openFiles.hasReadersIn(Path.of("/other"))).isFalse();
         int open = openFiles.open();
         file.release();
+        assertThat(file.isReleased()).isTrue();
+        assertThat(openFiles.hasReadersIn(ROOT)).isFalse();
         assertThat(openFiles.open()).isEqualTo(open - 1);
         assertThatThrownBy(file::size).isInstanceOf(ClosedChannelException.class);
     }

@@ -1,6 +1,6 @@
 package io.rowlock.bench.broker;
 
-import io.rowlock.bench.machine.SlowSync;
+import io.rowlock.bench.machine.PreloadedLibrary;
 import io.rowlock.bench.measure.CpuTime;
 import io.rowlock.bench.workload.BenchCase;
 import io.rowlock.bench.workload.BenchWorkload;
@@ -155,16 +155,27 @@ public record BenchTarget(
     /** Starts the brokers, with slow syncs if the case has them. A cluster's PostgreSQL, which no record waits for, keeps its speed. */
     private static BenchTarget withDisk(
             BenchCase each, List<? extends ServerProcess> servers, Supplier<BenchTarget> start) {
-        if (each.fsync() != FsyncMode.SLOW) {
-            return start.get();
-        }
-        SlowSync slowSync = new SlowSync();
-        servers.forEach(server -> server.setEnvironment("LD_PRELOAD", slowSync.library()));
+        return each.fsync() == FsyncMode.SLOW ? preloaded(PreloadedLibrary.slowSync(), servers, start) : start.get();
+    }
+
+    public static BenchTarget rowlockOnLimitedVolume(String caseName, Map<String, String> brokerSettings) {
+        RowlockProcess node = RowlockProcess.in(freshHome(caseName + "-rowlock"), HEAP, asNodeSettings(brokerSettings));
+        return preloaded(PreloadedLibrary.limitedVolume(), List.of(node), () -> started(node));
+    }
+
+    public static BenchTarget kafkaOnLimitedVolume(String caseName, Map<String, String> brokerSettings) {
+        KafkaProcess broker = KafkaProcess.in(freshHome(caseName + "-Kafka"), HEAP, brokerSettings);
+        return preloaded(PreloadedLibrary.limitedVolume(), List.of(broker), () -> started("Kafka", broker));
+    }
+
+    private static BenchTarget preloaded(
+            PreloadedLibrary library, List<? extends ServerProcess> servers, Supplier<BenchTarget> start) {
+        servers.forEach(server -> server.setEnvironment("LD_PRELOAD", library.library()));
         BenchTarget target = start.get();
         try {
-            servers.forEach(server -> slowSync.checkLoaded(server.pid()));
+            servers.forEach(server -> library.checkLoaded(server.pid()));
             if (servers.size() == 1) {
-                target.postmaster.get().ifPresent(postgres -> slowSync.checkLoaded(postgres.pid()));
+                target.postmaster.get().ifPresent(postgres -> library.checkLoaded(postgres.pid()));
             }
             return target;
         } catch (RuntimeException e) {

@@ -5,9 +5,23 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Adds 2 ms to each sync of a server and its children, as on a cloud disk. Preloads a library to do so (Linux). */
-public final class SlowSync {
-    private final Path library = CCompiler.build("slow-sync", "-shared", "-fPIC", "-ldl");
+/** Slows the disk of a server and its children down, as a cloud does (Linux). */
+public final class PreloadedLibrary {
+    private final Path library;
+
+    private PreloadedLibrary(String name) {
+        this.library = CCompiler.build(name, "-shared", "-fPIC", "-ldl");
+    }
+
+    /** Adds 2 ms to each sync. */
+    public static PreloadedLibrary slowSync() {
+        return new PreloadedLibrary("slow-sync");
+    }
+
+    /** Limits each process's writes to 125 MB/s. */
+    public static PreloadedLibrary limitedVolume() {
+        return new PreloadedLibrary("limited-volume");
+    }
 
     /** Returns the value for {@code LD_PRELOAD}. */
     public String library() {
