@@ -239,19 +239,20 @@ public final class RealDisk implements Disk {
 
     @Override
     public void deleteUnused(Path file) throws IOException {
-        if (!reclaimer.accepts(file)) {
+        FileChannel blocks = reclaimer.open(file);
+        if (blocks == null) {
             deleteIfExists(file);
             return;
         }
-        FileChannel blocks = FileChannel.open(file, StandardOpenOption.WRITE);
         try {
             Files.delete(file);
             // A power loss could otherwise bring the name back, with only a part of the content.
             syncDirectory(file.toAbsolutePath().resolveSibling(""));
             reclaimer.free(blocks);
         } catch (IOException | OutOfMemoryError e) {
+            LOG.log(System.Logger.Level.DEBUG, "Freeing " + file + " at once", e);
             blocks.close();
-            throw e;
+            deleteIfExists(file);
         }
     }
 

@@ -5,10 +5,12 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Frees the blocks of deleted files in small steps, on a thread of its own. A file system that discards freed blocks keeps the disk busy
@@ -36,12 +38,23 @@ final class SpaceReclaimer {
         this.thread = thread;
     }
 
+    /** Returns a handle for {@link #free}, or null if the file should be freed at once. */
+    @Nullable
+    FileChannel open(Path file) {
+        try {
+            return accepts(file) ? FileChannel.open(file, StandardOpenOption.WRITE) : null;
+        } catch (IOException e) {
+            // A deletion must also work without a free file descriptor, or without the right to write.
+            LOG.log(System.Logger.Level.DEBUG, "Cannot open " + file + ", so it is freed at once", e);
+            return null;
+        }
+    }
+
     /** False for a small file, and for one whose content has another name, such as in a copy that was made with hard links. */
-    boolean accepts(Path file) throws IOException {
+    private boolean accepts(Path file) throws IOException {
         if (files.get() >= FILES_MAX
                 || !file.getFileSystem().supportedFileAttributeViews().contains("unix")
-                || !Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)
-                || !Files.isWritable(file)) {
+                || !Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
             return false;
         }
         Map<String, Object> attributes = Files.readAttributes(file, "unix:nlink,size");

@@ -109,7 +109,7 @@ public final class PartitionServices {
         this.diskReserve = new DiskReserve(
                 directory.disk(), directory.root(), config.diskReserveBytes(), clock, scheduler, threads.diskMonitor());
         this.configMapper = new PartitionConfigMapper(liveSettings, config.durability(), ports.schemas());
-        this.files = new SegmentFileDeleter(scheduler, threads.disk());
+        this.files = new SegmentFileDeleter(clock, scheduler, threads.disk());
         this.logStarts = new LogStartOffsetManager(logs, threads.disk(), files);
         this.leaseWatch = new LeaseMonitor(lease.leaseHeld(), lease.brokerEpoch(), this::checkIsrs, scheduler);
         ReplicaEnvironment environment = new ReplicaEnvironment(
@@ -155,6 +155,7 @@ public final class PartitionServices {
                 logs,
                 files,
                 () -> cleanerSettings(liveSettings.get()),
+                () -> metrics.writeLoad().bytes(),
                 clock,
                 scheduler,
                 ports.random(),

@@ -25,7 +25,7 @@ import java.nio.file.Path;
 final class CleanedSegmentWriter implements CleanedBatches, Closeable {
 
     /** The journal's sync would wait for one sync of the whole segment, and so would every producer. */
-    static final int SYNC_INTERVAL_BYTES = 1 << 20;
+    static final int SYNC_INTERVAL_BYTES = 256 << 10;
 
     private final LogEnvironment environment;
     private final Disk disk;

@@ -368,8 +368,12 @@ public final class LogDirectory implements AutoCloseable {
      */
     public void delete(TopicPartition partition) throws IOException {
         registry.removeState(partition);
-        directories.delete(partition);
-        journal.releaseDeleted(directories.path(partition));
+        Path deleted = directories.detach(partition);
+        journal.onDeleted(directories.path(partition));
+        if (deleted != null) {
+            directories.purge(deleted, !environment.fileHandles().hasReadersIn(directories.path(partition)));
+        }
+        journal.release(directories.path(partition));
     }
 
     /** Closes the handles that were not used since the last call. May block on the disk. */

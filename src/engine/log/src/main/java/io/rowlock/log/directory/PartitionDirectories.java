@@ -3,7 +3,6 @@ package io.rowlock.log.directory;
 import io.rowlock.log.LogEnvironment;
 import io.rowlock.log.TopicPartition;
 import io.rowlock.log.file.Base64Uuid;
-import io.rowlock.log.file.FileHandleCache;
 import io.rowlock.log.file.LogFiles;
 import io.rowlock.log.file.PartitionMetadataFile;
 import io.rowlock.ports.Disk;
@@ -15,6 +14,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /** Locates, renames and deletes the partition directories in a data directory, under Kafka's names. Thread-safe. */
 final class PartitionDirectories {
@@ -23,14 +23,12 @@ final class PartitionDirectories {
 
     private final Disk disk;
     private final RandomSource random;
-    private final FileHandleCache fileHandles;
     private final Path root;
     private final CaseConflicts caseConflicts;
 
     PartitionDirectories(LogEnvironment environment, Path root, CaseConflicts caseConflicts) {
         this.disk = environment.disk();
         this.random = environment.random();
-        this.fileHandles = environment.fileHandles();
         this.root = root;
         this.caseConflicts = caseConflicts;
     }
@@ -80,13 +78,12 @@ final class PartitionDirectories {
         return stray;
     }
 
-    /** Deletes the directory if it exists. It is durably renamed first, so that {@link #purgeDeleted} can finish after a crash. */
-    void delete(TopicPartition partition) throws IOException {
+    /** Durably renames the directory, so that {@link #purgeDeleted} can finish after a crash. Returns its new path, or null if there is none. */
+    @Nullable
+    Path detach(TopicPartition partition) throws IOException {
         Path deleted = exists(partition) ? markDeleted(partition) : null;
         caseConflicts.release(partition);
-        if (deleted != null) {
-            purge(deleted, !fileHandles.hasReadersIn(path(partition)));
-        }
+        return deleted;
     }
 
     /** Finishes the interrupted deletions among {@code names}, the entries of the data directory. */
@@ -106,7 +103,8 @@ final class PartitionDirectories {
         return deleted;
     }
 
-    private void purge(Path deletedDirectory, boolean inSteps) throws IOException {
+    /** @param inSteps whether the files may free their space gradually, which they must not while they have readers */
+    void purge(Path deletedDirectory, boolean inSteps) throws IOException {
         for (String name : disk.list(deletedDirectory)) {
             if (inSteps) {
                 disk.deleteUnused(deletedDirectory.resolve(name));

@@ -169,7 +169,7 @@ public final class FileHandleCache {
         pinned.add(file);
     }
 
-    /** Whether a segment of the closed log in this directory still has readers. */
+    /** Whether a retired file in this directory still has readers. */
     public synchronized boolean hasReadersIn(Path directory) {
         return pinned.stream().anyMatch(file -> file.path().startsWith(directory));
     }

@@ -132,9 +132,9 @@ public final class SegmentFile implements DiskFile {
         return references > 1;
     }
 
-    /** Whether the last reference is gone, so that nobody can read the file again. */
+    /** Whether nobody can read the file again, also through an object that a truncation has replaced with this one. */
     public boolean isReleased() {
-        return references == 0;
+        return references == 0 && !fileHandles.hasReadersIn(path.resolveSibling(""));
     }
 
     /** Releases a reference. The last release closes the file. */

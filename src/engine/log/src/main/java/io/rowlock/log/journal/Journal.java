@@ -323,12 +323,12 @@ public final class Journal {
         }
     }
 
-    /** Releases the entries of a log whose directory is durably deleted. Its file needs no sync. */
-    public void releaseDeleted(Path directory) throws IOException {
+    /** Lets go of the file of a log whose directory is durably deleted. It needs no sync. The entries stay until {@link #release}. */
+    public void onDeleted(Path directory) throws IOException {
         JournaledSegment segment = ring.segmentOf(directory);
         if (segment != null) {
             segment.markDeleted();
-            release(segment);
+            segment.releaseFile();
         }
     }
 

@@ -14,19 +14,26 @@ import io.rowlock.log.SyncRequest;
 import io.rowlock.log.TopicPartition;
 import io.rowlock.log.directory.LogDirectory.Checkpoint;
 import io.rowlock.log.producer.ProducerStateConfig;
+import io.rowlock.ports.Disk;
 import io.rowlock.ports.DiskFullException;
 import io.rowlock.ports.RealDisk;
 import io.rowlock.testkit.SimClock;
 import io.rowlock.testkit.SimDisk;
 import io.rowlock.testkit.SimRandom;
 import java.io.IOException;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class LogDirectoryTest {
 
@@ -164,7 +171,33 @@ class LogDirectoryTest {
         assertThat(disk.list(ROOT)).noneMatch(name -> name.endsWith("-delete"));
     }
 
-    /** Whether the node goes on or dies between: deleting writes no checkpoints, which are those of all partitions. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aDeletedPartitionIsFreedInStepsUnlessItHasAReader(boolean hasReader) throws IOException {
+        Set<String> calls = new HashSet<>();
+        Disk observed = (Disk) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {Disk.class}, (proxy, method, arguments) -> {
+                    calls.add(method.getName());
+                    try {
+                        return method.invoke(disk, arguments);
+                    } catch (InvocationTargetException e) {
+                        throw e.getTargetException();
+                    }
+                });
+        try (LogDirectory directory =
+                LogDirectory.open(new LogEnvironment(observed, environment.clock(), environment.random()), ROOT)) {
+            PartitionLog log = open(directory);
+            log.stage(Batches.plain(3, 1), 1, AppendOrigin.CLIENT);
+            log.write();
+            assertThat(hasReader && log.view().segmentFile(0).tryRetain()).isEqualTo(hasReader);
+            log.close(false);
+
+            directory.delete(PARTITION);
+
+            assertThat(calls.contains("deleteUnused")).isEqualTo(!hasReader);
+        }
+    }
+
     @Test
     void reportsTheSizeOfALogThatIsNotOpen() throws IOException {
         try (LogDirectory directory = LogDirectory.open(environment, ROOT)) {

@@ -188,7 +188,7 @@ public final class SimulatedPartitions {
         DiskReserve freshReserve = new DiskReserve(disk, ROOT, diskReserveBytes, clock, scheduler, Runnable::run);
         freshReserve.start();
         reserve = freshReserve;
-        SegmentFileDeleter files = new SegmentFileDeleter(scheduler, Runnable::run);
+        SegmentFileDeleter files = new SegmentFileDeleter(clock, scheduler, Runnable::run);
         LogStartOffsetManager starts = new LogStartOffsetManager(logs, task -> diskPool.execute(task), files);
         ReplicaEnvironment environment = new ReplicaEnvironment(
                 nodeId,
@@ -226,7 +226,7 @@ public final class SimulatedPartitions {
                             RetentionConsumers.of(Map.of()));
                 });
         LogCleaner freshCleaner = new LogCleaner(
-                fresh, logs, files, () -> cleanerSettings, clock, scheduler, cleanerRandom, cleanerTasks::add);
+                fresh, logs, files, () -> cleanerSettings, () -> 0, clock, scheduler, cleanerRandom, cleanerTasks::add);
         freshCleaner.start();
         cleaner = freshCleaner;
         directory = opened;

@@ -90,8 +90,6 @@ record LatencyTrial(LatencyCase each, int seconds) {
             } finally {
                 measured.set(true);
                 work.join();
-                target.deleteTopic(Background.OLD.topic());
-                target.deleteTopic(TOPIC);
             }
         }
     }

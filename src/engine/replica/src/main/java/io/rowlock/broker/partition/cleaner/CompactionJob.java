@@ -113,8 +113,7 @@ final class CompactionJob {
                 pause(current, pause.compareTo(PAUSE_MAX) < 0 ? pause : PAUSE_MAX);
                 return;
             }
-            LogCompaction.Step step = current.step(throttle.stepBytes());
-            throttle.record(step.bytes());
+            LogCompaction.Step step = throttle.run(current);
             SegmentReplacement replacement = step.replacement();
             if (step.done()) {
                 cleaner.cleaned(partition, current);

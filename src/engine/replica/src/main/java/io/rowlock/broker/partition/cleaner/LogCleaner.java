@@ -40,6 +40,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BiConsumer;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -90,6 +91,7 @@ public final class LogCleaner implements CompactionJob.Cleaner {
     /**
      * @param files deletes the replaced segments after a delay
      * @param settings supplies the current settings
+     * @param appendedBytes supplies the bytes that the node has appended so far
      * @param threads provides as many threads as the settings require
      */
     public LogCleaner(
@@ -97,6 +99,7 @@ public final class LogCleaner implements CompactionJob.Cleaner {
             PartitionLogManager logs,
             SegmentFileDeleter files,
             Supplier<CleanerSettings> settings,
+            LongSupplier appendedBytes,
             Clock clock,
             Scheduler scheduler,
             RandomSource random,
@@ -110,7 +113,7 @@ public final class LogCleaner implements CompactionJob.Cleaner {
         this.random = random;
         this.threads = threads;
         this.failureBackoff = new CleanerBackoff(clock, () -> settings.get().backoff());
-        this.throttle = new CleanerThrottle(clock, () -> settings.get().bytesPerSecondMax());
+        this.throttle = new CleanerThrottle(clock, () -> settings.get().bytesPerSecondMax(), appendedBytes);
     }
 
     public void start() {

@@ -1,6 +1,7 @@
 package io.rowlock.broker.partition.storage;
 
 import io.rowlock.log.segment.SegmentDeletion;
+import io.rowlock.ports.Clock;
 import io.rowlock.ports.Scheduler;
 import io.rowlock.ports.async.Batcher;
 import java.io.IOException;
@@ -15,6 +16,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Deletes the files of removed segments after a delay. Handles one log at a time, so that it occupies at most one pool
  * thread. The next start deletes any leftovers. Thread-safe.
+ *
+ * <p>A pause as long as the work follows each log. The journal's sync would otherwise wait behind a thousand partitions' deletions.
  */
 public final class SegmentFileDeleter {
 
@@ -23,6 +26,9 @@ public final class SegmentFileDeleter {
 
     private static final System.Logger LOG = System.getLogger(SegmentFileDeleter.class.getName());
 
+    private static final Duration PAUSE_MAX = Duration.ofMillis(50);
+
+    private final Clock clock;
     private final Scheduler scheduler;
     private final Batcher<Work> batcher;
     private final Set<Work> delayed = Collections.synchronizedSet(new LinkedHashSet<>());
@@ -33,7 +39,8 @@ public final class SegmentFileDeleter {
             SegmentDeletion segments,
             @Nullable Duration deleteAfter) {}
 
-    public SegmentFileDeleter(Scheduler scheduler, Executor diskPool) {
+    public SegmentFileDeleter(Clock clock, Scheduler scheduler, Executor diskPool) {
+        this.clock = clock;
         this.scheduler = scheduler;
         this.batcher = new Batcher<>(1, Work::segments, diskPool, batch -> run(batch.get(0)));
     }
@@ -69,6 +76,7 @@ public final class SegmentFileDeleter {
         if (stopped) {
             return;
         }
+        long begin = clock.monotonicNanos();
         try {
             Duration again = attempt(work);
             if (again != null) {
@@ -77,7 +85,16 @@ public final class SegmentFileDeleter {
                 scheduler.schedule(again, () -> endDelay(next));
             }
         } finally {
-            batcher.next();
+            long pauseNanos = Math.min(clock.monotonicNanos() - begin, PAUSE_MAX.toNanos());
+            if (pauseNanos > 0) {
+                scheduler.schedule(Duration.ofNanos(pauseNanos), () -> {
+                    if (!stopped) {
+                        batcher.next();
+                    }
+                });
+            } else {
+                batcher.next();
+            }
         }
     }
 
