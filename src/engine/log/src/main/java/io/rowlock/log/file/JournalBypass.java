@@ -1,5 +1,6 @@
 package io.rowlock.log.file;
 
+import java.util.stream.Stream;
 import io.rowlock.ports.Clock;
 import io.rowlock.ports.Scheduler;
 import java.time.Duration;
@@ -37,12 +38,11 @@ public final class JournalBypass {
             return bytes * 1e9 / Math.max(1, nanos - before.nanos);
         }
 
-        Set<SegmentFile> busiestSince(Sample before) {
+        Stream<SegmentFile> busiestSince(Sample before) {
             long least = Math.max(1, (totalBytes - before.totalBytes) / SEGMENTS_MAX);
             return writtenBytes.entrySet().stream()
                     .filter(file -> file.getValue() - before.writtenBytes.getOrDefault(file.getKey(), 0L) >= least)
-                    .map(Map.Entry::getKey)
-                    .collect(Collectors.toUnmodifiableSet());
+                    .map(Map.Entry::getKey);
         }
     }
 
@@ -87,19 +87,28 @@ public final class JournalBypass {
         if (bypassedPeriods > 0) {
             continueIfFaster(start, end);
         } else if (overloaded) {
-            beginIfCaughtUp(start, end);
+            beginIfAnyIsReady(start, end);
         }
     }
 
-    /** A segment's first own sync also writes its unsynced records, and its producers wait for that. */
-    private void beginIfCaughtUp(Sample start, Sample end) {
+    private void beginIfAnyIsReady(Sample start, Sample end) {
         journaledBytesPerSecond = end.bytesPerSecondSince(start);
-        if (end.unsyncedBytes() <= journaledBytesPerSecond) {
+        if (ready(start, end).isEmpty()) {
+            beginPeriod(end);
+        } else {
             LOG.log(System.Logger.Level.DEBUG, "Bypassing the journal at {0} bytes/s", journaledBytesPerSecond);
             bypass(start, end);
-        } else {
-            beginPeriod(end);
         }
+    }
+
+    /**
+     * A segment's first own sync also writes its unsynced records, and its producers wait for that. Each segment therefore follows its
+     * own write-back. That of all segments together would never catch up while the journal has most of the disk.
+     */
+    private Set<SegmentFile> ready(Sample start, Sample end) {
+        return end.busiestSince(start)
+                .filter(file -> file.unsyncedBytes() <= journaledBytesPerSecond / 2)
+                .collect(Collectors.toUnmodifiableSet());
     }
 
     private void continueIfFaster(Sample start, Sample end) {
@@ -116,7 +125,7 @@ public final class JournalBypass {
 
     private void bypass(Sample start, Sample end) {
         bypassedPeriods++;
-        chosen.accept(end.busiestSince(start));
+        chosen.accept(ready(start, end));
         beginPeriod(end);
     }
 

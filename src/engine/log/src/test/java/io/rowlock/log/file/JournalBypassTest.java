@@ -115,15 +115,16 @@ class JournalBypassTest {
     }
 
     @Test
-    void aBypassWaitsForTheWriteBack() throws IOException {
+    void eachSegmentWaitsOnlyForItsOwnWriteBack() throws IOException {
         SegmentFile busy = newFile();
         SegmentFile behind = newFile();
         append(behind, 3 * JOURNALED);
-        period(JOURNALED, busy);
-        assertThat(bypassing).isEmpty();
-
-        behind.sync();
+        bypass.onOverload();
+        append(behind, JOURNALED / 2);
         period(JOURNALED, busy);
         assertThat(bypassing).containsExactly(busy);
+
+        period(JOURNALED, busy, behind);
+        assertThat(bypassing).containsExactlyInAnyOrder(busy, behind);
     }
 }
