@@ -1,6 +1,5 @@
 package io.rowlock.log.file;
 
-import java.util.stream.Stream;
 import io.rowlock.ports.Clock;
 import io.rowlock.ports.Scheduler;
 import java.time.Duration;
@@ -8,6 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Chooses segments that sync their own files while the disk's throughput limits the node. The journal writes each byte a second time,
