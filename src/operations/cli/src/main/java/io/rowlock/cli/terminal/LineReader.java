@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.rowlock.admin.CommandException;
 import java.io.BufferedInputStream;
-import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
@@ -27,6 +26,7 @@ public final class LineReader {
     static final int LINE_BYTES_MAX = 8 << 20;
 
     private static final int SAMPLE_BYTES = 8 << 10;
+    private static final int BLOCK_CHARS = 64 << 10;
     private static final String UTF_8_MARK = "\u00ef\u00bb\u00bf";
     private static final String UTF_16_MARK = "\ufeff";
 
@@ -37,8 +37,8 @@ public final class LineReader {
     /** Null for bytes, which the reader returns as one character each. */
     private @Nullable Charset utf16;
 
-    /** Text that was read before its lines turned out to end with CR. */
-    private CharBuffer unread = CharBuffer.allocate(0);
+    /** Text that is read, but not returned yet. */
+    private CharBuffer unread = CharBuffer.allocate(BLOCK_CHARS).limit(0);
 
     private boolean endsLinesWithCr;
     private boolean warned;
@@ -81,24 +81,29 @@ public final class LineReader {
         }
         in.reset();
         utf16 = Utf16.detect(Arrays.copyOf(sample, length));
-        return new BufferedReader(new InputStreamReader(in, (utf16 == null ? ISO_8859_1 : utf16).newDecoder()));
+        return new InputStreamReader(in, (utf16 == null ? ISO_8859_1 : utf16).newDecoder());
     }
 
     private @Nullable String readLine(Reader source) throws IOException {
         StringBuilder line = new StringBuilder();
-        while (line.length() <= LINE_BYTES_MAX) {
-            int next = unread.hasRemaining() ? unread.get() : source.read();
-            if (next == '\n' || (next == '\r' && endsLinesWithCr)) {
+        char otherEnd = endsLinesWithCr ? '\r' : '\n';
+        while (line.length() <= LINE_BYTES_MAX && (unread.hasRemaining() || fill(source))) {
+            char[] text = unread.array();
+            int start = unread.position();
+            int end = start;
+            while (end < unread.limit() && text[end] != '\n' && text[end] != otherEnd) {
+                end++;
+            }
+            line.append(new String(text, start, end - start));
+            boolean isWhole = end < unread.limit() && line.length() <= LINE_BYTES_MAX;
+            unread.position(isWhole ? end + 1 : end);
+            if (isWhole) {
                 return line.toString();
             }
-            if (next < 0) {
-                break;
-            }
-            line.append((char) next);
         }
         if (number == 1 && !endsLinesWithCr && line.indexOf("\r") >= 0 && Utf16.isText(line)) {
             endsLinesWithCr = true;
-            unread = CharBuffer.wrap(line);
+            unread = CharBuffer.wrap(line.append(unread).toString().toCharArray());
             return readLine(source);
         }
         if (line.length() > LINE_BYTES_MAX) {
@@ -106,6 +111,12 @@ public final class LineReader {
                     "Line " + number + " is longer than 8 MiB: check that the input has one entry per line.");
         }
         return line.isEmpty() ? null : line.toString();
+    }
+
+    private boolean fill(Reader source) throws IOException {
+        int count = source.read(unread.clear());
+        unread.flip();
+        return count > 0;
     }
 
     private String trim(String line) {
