@@ -108,6 +108,7 @@ final class ProduceRoutes {
                         With `producer` and `sequence`, the client can repeat the request on any node, and no record is written twice.
                         After a rejected record, the later ones for its partition then fail with `OPERATION_NOT_ATTEMPTED`.
                         """)
+                .writesRecords()
                 .accepts(NewRecords.class)
                 .returnsMultiStatus(
                         ProduceResults.class,

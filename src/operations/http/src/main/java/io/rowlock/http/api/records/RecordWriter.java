@@ -47,6 +47,7 @@ final class RecordWriter {
     private final List<OutgoingRecord> records;
     private final List<Topics.Partition> partitions;
     private final Map<Integer, PartitionWrite> writes = new TreeMap<>();
+    private boolean hasAttempted;
 
     RecordWriter(Call call, List<OutgoingRecord> records) {
         this.call = call;
@@ -138,7 +139,8 @@ final class RecordWriter {
 
     /** Sends to each partition until it is done or unavailable. Fails if any is unavailable. */
     private boolean attempt() {
-        List<Topics.Partition> current = Topics.of(session, topic);
+        List<Topics.Partition> current = hasAttempted ? Topics.of(session, topic) : partitions;
+        hasAttempted = true;
         Map<Integer, CommandException> blocked = new TreeMap<>();
         Topics.select(topic, current, pending()).stream()
                 .filter(each -> each.leader() == null)

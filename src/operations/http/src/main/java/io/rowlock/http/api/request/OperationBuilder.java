@@ -26,7 +26,7 @@ public final class OperationBuilder {
     private final List<Parameter<?>> parameters = new ArrayList<>();
     private String description = "";
     private @Nullable Class<?> body;
-    private boolean large;
+    private Routes.Work work = Routes.Work.ORDINARY;
 
     OperationBuilder(OperationGroup group, HttpMethod method, String path, String id, String summary) {
         this.group = group;
@@ -53,7 +53,13 @@ public final class OperationBuilder {
 
     /** Marks a response of megabytes. Few of them are built at once, and they delay no other request. */
     public OperationBuilder large() {
-        large = true;
+        work = Routes.Work.LARGE;
+        return this;
+    }
+
+    /** Marks an operation that waits for replicas. Many of them run at once, and they delay no other request. */
+    public OperationBuilder writesRecords() {
+        work = Routes.Work.WRITE;
         return this;
     }
 
@@ -76,7 +82,7 @@ public final class OperationBuilder {
     }
 
     public void returnsNothing(String meaning, Consumer<Call> handler) {
-        group.routes().add(build(new Response(204, meaning, null)), large, call -> {
+        group.routes().add(build(new Response(204, meaning, null)), work, call -> {
             handler.accept(call);
             return new Reply(204, null);
         });
@@ -88,7 +94,7 @@ public final class OperationBuilder {
     }
 
     private void register(Response response, Function<Call, ? extends Record> handler) {
-        group.routes().add(build(response), large, call -> new Reply(response.status(), handler.apply(call)));
+        group.routes().add(build(response), work, call -> new Reply(response.status(), handler.apply(call)));
     }
 
     private Operation build(Response... responses) {
@@ -122,7 +128,7 @@ public final class OperationBuilder {
                 Predicate<R> isPartial,
                 BiFunction<Call, B, R> handler) {
             Operation operation = build(new Response(200, success, type), new Response(207, partialSuccess, type));
-            group.routes().add(operation, large, call -> {
+            group.routes().add(operation, work, call -> {
                 R result = handler.apply(call, call.body(bodyType));
                 return new Reply(isPartial.test(result) ? 207 : 200, result);
             });

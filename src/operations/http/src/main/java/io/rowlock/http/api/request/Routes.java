@@ -20,6 +20,9 @@ public final class Routes {
 
     private static final int THREADS = 8;
 
+    /** These mostly wait for a sync, and all that wait share the next one. */
+    private static final int WRITE_THREADS = 64;
+
     /** The heap for each thread that parses a large body or encodes a page of records. Both take many times their size. */
     private static final long HEAP_BYTES_PER_LARGE_THREAD = 192 << 20;
 
@@ -30,6 +33,13 @@ public final class Routes {
 
     private static final int SMALL_BYTES = 64 << 10;
 
+    /** Each kind of work has its own threads, so that it cannot hold up the others. */
+    enum Work {
+        ORDINARY,
+        LARGE,
+        WRITE
+    }
+
     /** A handler's successful response. */
     record Reply(int status, @Nullable Record body) {}
 
@@ -38,6 +48,7 @@ public final class Routes {
     private final Router router;
     private final Workers workers = new Workers("rowlock-api", THREADS, QUEUED_MAX);
     private final Workers largeWorkers = new Workers("rowlock-api-large", largeThreads(), QUEUED_MAX);
+    private final Workers writeWorkers = new Workers("rowlock-api-write", WRITE_THREADS, QUEUED_MAX);
     private final TransferBudget unsent = new TransferBudget(UNSENT_BYTES_MAX, TransferBudget.OwnTransfers.KEEP);
     private final List<Operation> operations = new ArrayList<>();
 
@@ -61,8 +72,8 @@ public final class Routes {
         return new OperationGroup(this, tag);
     }
 
-    void add(Operation operation, boolean largeResponse, Function<Call, Reply> handler) {
-        route(operation, respond(largeResponse, handler));
+    void add(Operation operation, Work work, Function<Call, Reply> handler) {
+        route(operation, respond(work, handler));
     }
 
     void addStream(Operation operation, EventStreams streams, Function<Call, EventSource> opener) {
@@ -80,14 +91,22 @@ public final class Routes {
                 .handler(context -> handler.accept(context, new Call(context, queryParameters)));
     }
 
-    private BiConsumer<RoutingContext, Call> respond(boolean largeResponse, Function<Call, Reply> handler) {
-        return (context, call) -> (largeResponse || context.body().length() > SMALL_BYTES ? largeWorkers : workers)
+    private BiConsumer<RoutingContext, Call> respond(Work work, Function<Call, Reply> handler) {
+        return (context, call) -> workersFor(context.body().length() > SMALL_BYTES ? Work.LARGE : work)
                 .runFor(context, () -> {
                     call.requireUnthrottled();
                     return encode(handler.apply(call));
                 })
                 .onSuccess(reply -> send(context, reply))
                 .onFailure(context::fail);
+    }
+
+    private Workers workersFor(Work work) {
+        return switch (work) {
+            case ORDINARY -> workers;
+            case LARGE -> largeWorkers;
+            case WRITE -> writeWorkers;
+        };
     }
 
     private static Encoded encode(Reply reply) {
