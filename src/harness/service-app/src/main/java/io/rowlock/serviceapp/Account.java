@@ -9,6 +9,7 @@ import jakarta.persistence.Id;
 public class Account extends PanacheEntityBase {
 
     private static final int ACCOUNTS = 1_000;
+    private static final int BAD_EVERY = Integer.getInteger("billing.bad-every", 0);
 
     @Id
     public long id;
@@ -22,6 +23,9 @@ public class Account extends PanacheEntityBase {
     /** Returns the receipt: the payment's number, and the machine's monotonic time in nanoseconds. */
     static String book(String payment) {
         long number = numberOf(payment);
+        if (BAD_EVERY > 0 && number % BAD_EVERY == 0) {
+            throw new IllegalArgumentException("Payment " + number + " is invalid");
+        }
         update("balance = balance + 1 where id = ?1", number % ACCOUNTS);
         return number + " " + System.nanoTime();
     }

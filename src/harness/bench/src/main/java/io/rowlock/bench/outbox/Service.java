@@ -36,10 +36,12 @@ final class Service implements AutoCloseable {
     private static final Duration SILENCE_MAX = Duration.ofMinutes(2);
 
     private final Pipeline pipeline;
-    private final RunningCommand process;
+    private final List<String> command = new ArrayList<>(List.of(ServerProcess.java()));
     private final Producer<String, String> producer;
     private final Consumer<byte[], byte[]> consumer;
     private final BitSet received = new BitSet();
+    private RunningCommand process;
+    private int badEvery;
     private int sent;
     private long lastReceiptNanos = System.nanoTime();
     private double lastLatencyMillis;
@@ -48,8 +50,7 @@ final class Service implements AutoCloseable {
     Service(Pipeline pipeline, Path jar, List<String> unusedChannels) throws SQLException {
         this.pipeline = pipeline;
         Pipeline.execute(pipeline.database(), TABLES);
-        List<String> command = new ArrayList<>(List.of(ServerProcess.java()));
-        command.addAll(List.of("-Xmx1g"));
+        command.add("-Xmx1g");
         unusedChannels.forEach(channel -> command.add("-Dmp.messaging." + channel + ".enabled=false"));
         command.addAll(List.of(
                 "-Dkafka.bootstrap.servers=" + pipeline.bootstrap(),
@@ -63,6 +64,21 @@ final class Service implements AutoCloseable {
         process = RunningCommand.start(command);
     }
 
+    /** @param newBadEvery one in this many payments fails, and becomes a dead letter. With 0, none does */
+    void restartWithGroups(int newBadEvery) {
+        badEvery = newBadEvery;
+        process.stop();
+        List<String> grouped = new ArrayList<>(command);
+        grouped.addAll(
+                1,
+                List.of(
+                        "-Dmp.messaging.incoming.payments.records-per-transaction=64",
+                        "-Dmp.messaging.incoming.payments.failure-strategy=dead-letter-queue",
+                        "-Dbilling.bad-every=" + badEvery));
+        process = RunningCommand.start(grouped);
+        book(2);
+    }
+
     long pid() {
         return process.pid();
     }
@@ -70,6 +86,7 @@ final class Service implements AutoCloseable {
     /** Sends payments at once, and returns when all have their receipts. */
     void book(int payments) {
         for (int i = 0; i < payments; i++) {
+            received.set(sent, badEvery > 0 && (FIRST_NUMBER + sent) % badEvery == 0);
             String number = Long.toString(FIRST_NUMBER + sent++);
             Future<?> unused = producer.send(new ProducerRecord<>(PAYMENTS, number, "%-256s".formatted(number)));
         }

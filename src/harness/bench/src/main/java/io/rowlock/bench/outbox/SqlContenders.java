@@ -24,6 +24,7 @@ public final class SqlContenders implements AutoCloseable {
 
     private static final int PARTITIONS = 6;
     private static final int BACKLOG = 2_000;
+    private static final int GROUPED_BACKLOG = 10_000;
     private static final int RATE = 1_000;
     private static final int SECONDS = 3;
     private static final Duration QUIET = Duration.ofMinutes(1);
@@ -67,16 +68,27 @@ public final class SqlContenders implements AutoCloseable {
 
     /** Each service works off a backlog. A run returns the {@link #SERVICE_MEASURES}. */
     public List<Contender> services() throws IOException, SQLException {
+        return services(BACKLOG);
+    }
+
+    /** Like {@link #services()}, but the first build's service groups its records, and fails for one in {@code badEvery} of them. */
+    public List<Contender> groupedServices(int badEvery) throws IOException, SQLException {
+        runningServices().values().iterator().next().restartWithGroups(badEvery);
+        return services(GROUPED_BACKLOG);
+    }
+
+    private List<Contender> services(int firstBacklog) throws IOException, SQLException {
         List<Contender> contenders = new ArrayList<>();
         runningServices().forEach((pipeline, service) -> {
             List<Long> jvms = Stream.concat(Stream.of(service.pid()), pipeline.jvms().stream())
                     .toList();
+            int backlog = contenders.isEmpty() ? firstBacklog : BACKLOG;
             contenders.add(new Contender(jvms, () -> {
                 CpuMeter cpu = new CpuMeter(pipeline, jvms);
                 long begin = System.nanoTime();
-                service.book(BACKLOG);
-                double rate = BACKLOG * 1e9 / (System.nanoTime() - begin);
-                return new double[] {rate, cpu.micros() / BACKLOG, cpu.postgresMicros() / BACKLOG};
+                service.book(backlog);
+                double rate = backlog * 1e9 / (System.nanoTime() - begin);
+                return new double[] {rate, cpu.micros() / backlog, cpu.postgresMicros() / backlog};
             }));
         });
         return contenders;

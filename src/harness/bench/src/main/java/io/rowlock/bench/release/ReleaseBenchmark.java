@@ -73,7 +73,7 @@ public final class ReleaseBenchmark {
     }
 
     private void measureSql() throws IOException, SQLException {
-        if (Collections.disjoint(selected, Set.of(Work.SERVICE, Work.RELAY, Work.QUIET))) {
+        if (Collections.disjoint(selected, Set.of(Work.SERVICE, Work.GROUPED, Work.RELAY, Work.QUIET))) {
             return;
         }
         try (SqlContenders sql = new SqlContenders(builds)) {
@@ -87,6 +87,18 @@ public final class ReleaseBenchmark {
             if (selected.contains(Work.QUIET)) {
                 String title = "from the service to the consumer, after a quiet minute";
                 turns.compare(Work.QUIET, title, SqlContenders.QUIET_MEASURES, sql.quietServices(), 0, 2);
+            }
+            if (selected.contains(Work.GROUPED)) {
+                List<String> measures = SqlContenders.SERVICE_MEASURES;
+                turns.compare(
+                        Work.GROUPED,
+                        "the same with 64 records per transaction",
+                        measures,
+                        sql.groupedServices(0),
+                        6,
+                        3);
+                turns.compare(
+                        Work.GROUPED, "the same with 1 bad record in 100", measures, sql.groupedServices(100), 4, 3);
             }
         }
     }

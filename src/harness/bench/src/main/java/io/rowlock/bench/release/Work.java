@@ -7,6 +7,7 @@ import java.util.Locale;
 /** The kinds of work that the comparison measures, in the order of its table. */
 enum Work {
     SERVICE,
+    GROUPED,
     RELAY,
     QUIET,
     ASSIGN,

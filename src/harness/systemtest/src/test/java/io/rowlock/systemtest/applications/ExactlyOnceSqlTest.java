@@ -180,6 +180,15 @@ class ExactlyOnceSqlTest {
     }
 
     @Test
+    @SafetyTier
+    void aRetriedMethodCannotGroupItsRecords() {
+        try (RunningCommand rejected = startApp("-Dmp.messaging.incoming.retried.records-per-transaction=64")) {
+            Wait.until("the application exits", () -> !rejected.isAlive());
+            assertThat(rejected.toString()).contains("the retries of Handlers.retried would undo other records");
+        }
+    }
+
+    @Test
     void aCheckpointIsStoredThroughJdbc() {
         send("sums", 0, "100", "5");
 

@@ -476,6 +476,14 @@ import org.eclipse.microprofile.reactive.messaging.spi.Connector;
                 + "`rowlock.consume` in its own SQL transaction, so that each record takes effect once. Needs the "
                 + "Quarkus extension, WildFly or Open Liberty. Required if the method writes to an outbox")
 @ConnectorAttribute(
+        name = "records-per-transaction",
+        type = "int",
+        direction = INCOMING,
+        defaultValue = "1",
+        description =
+                "With `exactly-once`, how many waiting records of a partition may share one transaction, up to 1000. "
+                        + "The method is still called for each, and a record never waits for others. Needs Quarkus")
+@ConnectorAttribute(
         name = "failure-strategy",
         type = "string",
         direction = INCOMING,

@@ -18,6 +18,7 @@ import io.rowlock.connector.config.ResolvedConfig;
 import io.rowlock.connector.config.SharedGroupCheck;
 import io.rowlock.connector.config.TopicSelection;
 import io.rowlock.connector.converter.EarlyConversion;
+import io.rowlock.connector.converter.MethodArguments;
 import io.rowlock.connector.inbox.InboxChannel;
 import io.rowlock.connector.incoming.Broadcast;
 import io.rowlock.connector.incoming.EarlyAcks;
@@ -86,7 +87,7 @@ public class RowlockConnector implements InboundConnector, OutboundConnector, He
     private final List<OutboxChannel> outboxes = new CopyOnWriteArrayList<>();
     private final Map<Direction, List<ResolvedConfig>> configs =
             Map.of(Direction.INCOMING, new CopyOnWriteArrayList<>(), Direction.OUTGOING, new CopyOnWriteArrayList<>());
-    private final SqlMethods sqlMethods = new SqlMethods();
+    private final SqlMethods sqlMethods = new SqlMethods(MethodArguments::of);
     private final EarlyAcks earlyAcks = new EarlyAcks();
     private final SharedGroupCheck sharedGroups = new SharedGroupCheck();
     private final SqlIntents intents = new SqlIntents();
@@ -132,6 +133,9 @@ public class RowlockConnector implements InboundConnector, OutboundConnector, He
         String name = TopicSelection.baseChannelName(settings.getChannel());
         if (exactlyOnce != null) {
             intents.addExactlyOnce(name);
+            if (exactlyOnce.groupLimit() != null) {
+                GroupingCheck.check(name, beanManager);
+            }
         } else if (!group.isQueue() && (sql.feedsOutbox(name) || sql.emitsToOutbox(name))) {
             SqlIntents.checkFeeding(name, resolved.attributes());
         }

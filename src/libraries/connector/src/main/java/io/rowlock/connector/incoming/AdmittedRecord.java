@@ -20,12 +20,41 @@ final class AdmittedRecord {
     /** The commit handler's metadata, once the record has had a message. */
     volatile @Nullable List<Object> metadata;
 
+    /** Lowered after a transaction has failed that began with this record, and had others. */
+    volatile int groupSizeMax = Integer.MAX_VALUE;
+
+    private volatile Runnable restore = () -> {};
+
     AdmittedRecord(IncomingRecord record, DeliveredRecord delivery, Lease lease, HeldBytes held) {
         this.record = record;
         this.delivery = delivery;
         this.lease = lease;
         this.held = held;
         held.add(record.sizeInBytes());
+    }
+
+    /** Call it before a delivery that may be repeated from memory. A method owns its byte arrays, and may change them. */
+    void saveBytes() {
+        Runnable key = saved(record.key());
+        Runnable value = saved(record.value());
+        restore = () -> {
+            key.run();
+            value.run();
+        };
+    }
+
+    private static Runnable saved(byte @Nullable [] bytes) {
+        if (bytes == null) {
+            return () -> {};
+        }
+        byte[] copy = bytes.clone();
+        return () -> System.arraycopy(copy, 0, bytes, 0, copy.length);
+    }
+
+    /** Returns the record, with the bytes that were saved last. */
+    IncomingRecord restored() {
+        restore.run();
+        return record;
     }
 
     /** False if the partition was revoked or rewound, so that the record is read again. */

@@ -15,6 +15,7 @@ import io.rowlock.connector.observability.ChannelMetrics;
 import io.rowlock.connector.observability.ClientMeters;
 import io.rowlock.connector.serde.RecordDecoder;
 import io.rowlock.connector.serde.RecordDecoder.Decoded;
+import io.rowlock.connector.sql.GroupLimit;
 import io.rowlock.connector.sql.PositionHandler;
 import io.rowlock.connector.support.ChannelContext;
 import io.rowlock.connector.support.Timers;
@@ -24,11 +25,16 @@ import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.IntConsumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.eclipse.microprofile.reactive.messaging.Message;
 import org.eclipse.microprofile.reactive.messaging.Metadata;
 import org.jspecify.annotations.Nullable;
@@ -48,6 +54,7 @@ final class ChannelSource {
             FailureStrategy failures,
             boolean splitsBatches,
             @Nullable Ordering ordering,
+            @Nullable GroupLimit groupLimit,
             HeldBytes held,
             ChannelMetrics metrics,
             ClientMeters meters,
@@ -107,11 +114,38 @@ final class ChannelSource {
     private Multi<IncomingKafkaRecord<Object, Object>> orderedMessages(Ordering ordering, int recordsMax) {
         KeyOrderedDispatcher<Ready, IncomingKafkaRecord<Object, Object>> dispatcher = new KeyOrderedDispatcher<>(
                 ready -> ordering.orderingKey(ready.admitted().record),
-                this::message,
+                this::orderedMessage,
                 ordering.maxConcurrency(),
                 2 * recordsMax,
                 this::dispatch);
         return dispatcher.dispatch(decoded(batches(recordsMax)).map(this::admitAll));
+    }
+
+    private Uni<@Nullable IncomingKafkaRecord<Object, Object>> orderedMessage(
+            Ready first, Collection<Ready> behind, IntConsumer onProcessed) {
+        GroupLimit limit = shared.groupLimit();
+        if (limit == null) {
+            return message(first, () -> onProcessed.accept(1));
+        }
+        Map<AdmittedRecord, Ready> group = new LinkedHashMap<>();
+        Stream.concat(Stream.of(first), behind.stream())
+                .limit(Math.min(limit.records(), first.admitted().groupSizeMax))
+                .forEach(each -> group.put(each.admitted(), each));
+        List<AdmittedRecord> records = List.copyOf(group.keySet());
+        // A method that has failed may have changed the payloads.
+        Uni<Function<AdmittedRecord, Ready>> decoded = records.stream().allMatch(each -> each.metadata == null)
+                ? Uni.createFrom()
+                        .<Function<AdmittedRecord, Ready>>item(each -> Objects.requireNonNull(group.get(each)))
+                : decoder(records.stream().map(AdmittedRecord::restored).toList())
+                        .map(decoder -> each -> new Ready(each, decoder));
+        return decoded.chain(ready -> message(
+                ready.apply(first.admitted()),
+                new GroupDelivery(
+                        outcomes,
+                        limit,
+                        records,
+                        each -> create(ready.apply(each), outcomes.settlement(each, () -> {})),
+                        onProcessed)));
     }
 
     /** A dispatcher whose task has thrown would wait for ever. */
@@ -147,7 +181,7 @@ final class ChannelSource {
 
     /** Deserializes the records again, because the failed method may have changed their payloads, as Hibernate does with an entity. */
     private LazyMessage repeatedBatch(List<AdmittedRecord> records) {
-        return () -> decoder(records.stream().map(each -> each.record).toList())
+        return () -> decoder(records.stream().map(AdmittedRecord::restored).toList())
                 .chain(decoder -> batchMessage(
                         records.stream().map(each -> new Ready(each, decoder)).toList(), splitter));
     }
@@ -270,36 +304,45 @@ final class ChannelSource {
         return new AdmittedRecord(record, delivery, lease, shared.held());
     }
 
+    /** @param onProcessed runs when the application has finished the record */
+    private Uni<@Nullable IncomingKafkaRecord<Object, Object>> message(Ready ready, Runnable onProcessed) {
+        return message(ready, outcomes.settlement(ready.admitted(), onProcessed));
+    }
+
     /**
      * Creates the message for a record, which is in process from now on. Yields null if the partition was revoked
      * meanwhile, or if the record cannot be deserialized.
-     *
-     * @param onProcessed runs when the application has finished the record
      */
-    private Uni<@Nullable IncomingKafkaRecord<Object, Object>> message(Ready ready, Runnable onProcessed) {
+    private Uni<@Nullable IncomingKafkaRecord<Object, Object>> message(Ready ready, Settlement settlement) {
         AdmittedRecord admitted = ready.admitted();
         if (!outcomes.begin(admitted)) {
             return Uni.createFrom().nullItem();
         }
         try {
-            // Call the commit handler first, because it must also see records that fail to deserialize.
-            List<Object> handlerMetadata = outcomes.metadata(admitted);
-            return Uni.createFrom()
-                    .item(shared.factory()
-                            .message(
-                                    admitted.record,
-                                    ready.decoder().apply(admitted.record),
-                                    admitted.lease,
-                                    handlerMetadata,
-                                    any -> outcomes.ack(admitted, onProcessed),
-                                    (reason, with) -> outcomes.fail(admitted, reason, with)
-                                            .invoke(onProcessed)
-                                            .subscribeAsCompletionStage()));
+            return Uni.createFrom().item(create(ready, settlement));
         } catch (RuntimeException | Error e) {
             // Deserialization or the commit handler's metadata failed. The next record waits for the failure strategy,
             // so that a topic full of bad records cannot fill the producer's buffer with dead letters.
             return withoutMessage(outcomes.fail(admitted, e, Metadata.empty()));
         }
+    }
+
+    private IncomingKafkaRecord<Object, Object> create(Ready ready, Settlement settlement) {
+        AdmittedRecord admitted = ready.admitted();
+        // Call the commit handler first, because it must also see records that fail to deserialize.
+        List<Object> metadata = new ArrayList<>(outcomes.metadata(admitted));
+        metadata.addAll(settlement.metadata());
+        if (splitter != null || shared.groupLimit() != null) {
+            admitted.saveBytes();
+        }
+        return shared.factory()
+                .message(
+                        admitted.record,
+                        ready.decoder().apply(admitted.record),
+                        admitted.lease,
+                        metadata,
+                        any -> settlement.ack(),
+                        settlement::nack);
     }
 
     List<Blockage> blockages() {

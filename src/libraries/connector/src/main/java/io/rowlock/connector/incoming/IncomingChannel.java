@@ -147,6 +147,7 @@ public final class IncomingChannel implements Inbound {
                         && !(exactlyOnce == null ? config.getFailureStrategy() : exactlyOnce.failureStrategy())
                                 .equals("fail"),
                 ordering,
+                exactlyOnce == null ? null : exactlyOnce.groupLimit(),
                 ordering != null || receivers.settleEachMessage()
                         ? HeldBytes.ofHeap(config.config()
                                 .getOptionalValue("concurrency", Integer.class)

@@ -5,6 +5,7 @@ import io.smallrye.mutiny.Uni;
 import io.smallrye.mutiny.helpers.Subscriptions;
 import io.smallrye.mutiny.subscription.MultiSubscriber;
 import java.util.ArrayDeque;
+import java.util.Collection;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
@@ -13,8 +14,8 @@ import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Flow;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,10 +27,16 @@ import org.jspecify.annotations.Nullable;
  */
 final class KeyOrderedDispatcher<T, M> {
 
-    /**
-     * Creates a record's message, or null to skip it. The runnable must be called, on any thread, when processing ends.
-     */
-    interface MessageFactory<T, M> extends BiFunction<T, Runnable, Uni<@Nullable M>> {}
+    interface MessageFactory<T, M> {
+        /**
+         * Creates a record's message, or null to skip it.
+         *
+         * @param behind the queued records of the same key. It is valid only during the call
+         * @param onProcessed must be called, on any thread, when processing ends. It takes the number of finished records, which is 0 to
+         *     emit the record again, and more than 1 if the first ones behind it are finished too
+         */
+        Uni<@Nullable M> create(T record, Collection<T> behind, IntConsumer onProcessed);
+    }
 
     /** The next record of a key that has no record in process. */
     private record Ready<T>(Object key, T record) {}
@@ -139,18 +146,18 @@ final class KeyOrderedDispatcher<T, M> {
 
         private void emit(Ready<T> head) {
             AtomicBoolean isDone = new AtomicBoolean();
-            Runnable onDone = () -> {
+            IntConsumer onDone = finished -> {
                 if (isDone.compareAndSet(false, true)) {
-                    loop.execute(() -> onProcessed(head.key()));
+                    loop.execute(() -> onProcessed(head, finished));
                 }
             };
-            factory.apply(head.record(), onDone)
+            factory.create(head.record(), Objects.requireNonNull(queues.get(head.key())), onDone)
                     .subscribe()
                     .with(
                             message -> {
                                 if (message == null) {
                                     demand++;
-                                    onDone.run();
+                                    onDone.accept(1);
                                 } else {
                                     downstream.onNext(message);
                                 }
@@ -158,13 +165,18 @@ final class KeyOrderedDispatcher<T, M> {
                             downstream::onError);
         }
 
-        private void onProcessed(Object key) {
+        private void onProcessed(Ready<T> head, int finished) {
             inProcess--;
-            Deque<T> queue = Objects.requireNonNull(queues.get(key));
+            Deque<T> queue = Objects.requireNonNull(queues.get(head.key()));
+            queue.addFirst(head.record());
+            queued += 1 - finished;
+            for (int i = 0; i < finished; i++) {
+                queue.remove();
+            }
             if (queue.isEmpty()) {
-                queues.remove(key);
+                queues.remove(head.key());
             } else {
-                ready.add(new Ready<>(key, queue.remove()));
+                ready.add(new Ready<>(head.key(), queue.remove()));
             }
             drain();
         }

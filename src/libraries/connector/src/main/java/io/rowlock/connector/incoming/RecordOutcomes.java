@@ -84,6 +84,21 @@ final class RecordOutcomes {
         return positions == null ? null : positions.hiddenFailure(admitted.record);
     }
 
+    /** @param onProcessed runs when the application has finished the record */
+    Settlement settlement(AdmittedRecord admitted, Runnable onProcessed) {
+        return new Settlement() {
+            @Override
+            public CompletionStage<Void> ack() {
+                return RecordOutcomes.this.ack(admitted, onProcessed);
+            }
+
+            @Override
+            public CompletionStage<Void> nack(Throwable reason, @Nullable Metadata metadata) {
+                return fail(admitted, reason, metadata).invoke(onProcessed).subscribeAsCompletionStage();
+            }
+        };
+    }
+
     CompletionStage<Void> ack(AdmittedRecord admitted, Runnable onProcessed) {
         Throwable hidden = hiddenFailure(admitted);
         if (hidden != null) {
@@ -117,7 +132,7 @@ final class RecordOutcomes {
         return !isStopping() && !Failures.hasError(reason) && !redelivery.takesOver(admitted.record, reason);
     }
 
-    private boolean isStopping() {
+    boolean isStopping() {
         return isClosing || JvmExit.hasBegun();
     }
 

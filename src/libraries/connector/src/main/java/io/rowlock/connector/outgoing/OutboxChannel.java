@@ -16,6 +16,7 @@ import io.rowlock.connector.serde.SerdeWorker;
 import io.rowlock.connector.sql.DatabaseWatch;
 import io.rowlock.connector.sql.JdbcDatabase;
 import io.rowlock.connector.sql.Outbox;
+import io.rowlock.connector.sql.OutboxBuffer;
 import io.rowlock.connector.sql.OutboxDatabases;
 import io.rowlock.connector.sql.ReactiveDatabase;
 import io.rowlock.connector.sql.ReactiveDatabase.Transaction;
@@ -35,6 +36,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.eclipse.microprofile.reactive.messaging.Message;
 import org.jspecify.annotations.Nullable;
@@ -103,8 +105,7 @@ public final class OutboxChannel {
             if (!database.runtime().isRollbackOnly() && entities.needFlush(ForeignTypes.payload(message))) {
                 database.runtime().persistenceContexts().flush();
             }
-            OutgoingRecord record = encode(message);
-            database.inCurrentTransaction(session -> insert(session, message, record));
+            insertOrBuffer(database, message, encode(message));
         } catch (SQLException e) {
             database.runtime().setRollbackOnly();
             throw writeFailure(e);
@@ -200,18 +201,36 @@ public final class OutboxChannel {
         return encoder.encode(message);
     }
 
+    private void insertOrBuffer(JdbcDatabase database, Message<?> message, OutgoingRecord record) throws SQLException {
+        OutboxBuffer buffer = OutboxBuffer.of(database.runtime());
+        if (buffer != null
+                && record.timestampMillis() == null
+                && message.getMetadata(ScheduledDelivery.class).isEmpty()) {
+            buffer.makeRoom(database, record.topic());
+            var unused = observe(message, record, traced -> buffer.add(database, traced));
+            return;
+        }
+        if (buffer != null) {
+            buffer.flush();
+        }
+        database.inCurrentTransaction(session -> insert(session, message, record));
+    }
+
     private CompletionStage<?> insert(SqlSession session, Message<?> message, OutgoingRecord record) {
+        ScheduledDelivery delivery =
+                message.getMetadata(ScheduledDelivery.class).orElse(null);
+        return observe(message, record, traced -> Outbox.write(session, traced, delivery));
+    }
+
+    private CompletionStage<?> observe(
+            Message<?> message, OutgoingRecord record, Function<OutgoingRecord, CompletionStage<?>> write) {
         Context trace = tracing.startSend(message, record, Context.current());
         long begin = metrics.now();
-        return Outbox.write(
-                        session,
-                        tracing.withTraceHeaders(record, trace),
-                        message.getMetadata(ScheduledDelivery.class).orElse(null))
-                .whenComplete((rows, thrown) -> {
-                    Throwable failure = thrown == null ? null : SqlFailures.of(thrown);
-                    ChannelTracing.endSend(trace, failure);
-                    metrics.recordSend(record.topic(), begin, failure);
-                });
+        return write.apply(tracing.withTraceHeaders(record, trace)).whenComplete((rows, thrown) -> {
+            Throwable failure = thrown == null ? null : SqlFailures.of(thrown);
+            ChannelTracing.endSend(trace, failure);
+            metrics.recordSend(record.topic(), begin, failure);
+        });
     }
 
     private IllegalStateException writeFailure(Throwable cause) {

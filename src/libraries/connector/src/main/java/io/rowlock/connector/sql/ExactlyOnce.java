@@ -2,9 +2,11 @@ package io.rowlock.connector.sql;
 
 import io.rowlock.client.IncomingRecord;
 import io.rowlock.client.OutgoingRecord;
+import io.rowlock.ports.SystemClock;
 import io.smallrye.mutiny.Uni;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 
 /** The state that the consumers of one exactly-once channel share with its failure strategy. Thread-safe. */
 public final class ExactlyOnce {
@@ -20,8 +22,12 @@ public final class ExactlyOnce {
     final Map<IncomingRecord, RecordClaim> claims = new ConcurrentHashMap<>();
 
     private final String failureStrategy;
+    private final @Nullable GroupLimit groupLimit;
 
-    ExactlyOnce(String name, Database database, boolean isBatch, String failureStrategy) {
+    ExactlyOnce(String name, Database database, boolean isBatch, String failureStrategy, int recordsPerTransaction) {
+        this.groupLimit = recordsPerTransaction == 1
+                ? null
+                : new GroupLimit(name, recordsPerTransaction, new SystemClock()::monotonicNanos);
         this.name = name;
         this.database = database;
         this.isBatch = isBatch;
@@ -31,6 +37,11 @@ public final class ExactlyOnce {
 
     public Database database() {
         return database;
+    }
+
+    /** Null if each record has its own transaction. */
+    public @Nullable GroupLimit groupLimit() {
+        return groupLimit;
     }
 
     public String failureStrategy() {

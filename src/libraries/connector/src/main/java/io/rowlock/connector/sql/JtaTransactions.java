@@ -93,6 +93,16 @@ public abstract class JtaTransactions implements SqlRuntime {
     }
 
     @Override
+    public <T> @Nullable T resource(Class<T> type) {
+        return type.cast(registry().getResource(type));
+    }
+
+    @Override
+    public <T> void setResource(Class<T> type, T resource) {
+        registry().putResource(type, resource);
+    }
+
+    @Override
     public void afterCompletion(Consumer<Boolean> listener) {
         registry().registerInterposedSynchronization(new Synchronization() {
             @Override

@@ -14,11 +14,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/** Calls {@code rowlock.produce} and {@code rowlock.schedule}. */
+/** Calls {@code rowlock.produce}, {@code rowlock.produce_many} and {@code rowlock.schedule}. */
 public final class Outbox {
 
     private static final String PRODUCE =
             "SELECT rowlock.produce(?::text, ?::bytea, ?::bytea, ?::text::jsonb, ?::integer)";
+
+    private static final String PRODUCE_MANY =
+            "SELECT rowlock.produce_many(?::text, ?::bytea[], ?::bytea[], ?::text[]::jsonb[], ?::integer[]) IS NULL";
 
     /** Named arguments give the record's parameters the positions that they have in {@link #PRODUCE}. */
     private static final String SCHEDULE =
@@ -58,7 +61,7 @@ public final class Outbox {
                             + " Remove it, or send it in a header",
                     "22023"));
         }
-        String headers = record.headers().isEmpty() ? null : json(record.headers());
+        String headers = json(record.headers());
         if (delivery == null) {
             return session.query(PRODUCE, record.topic(), record.key(), record.value(), headers, record.partition());
         }
@@ -76,7 +79,21 @@ public final class Outbox {
                 due);
     }
 
-    private static String json(List<RecordHeader> headers) {
+    /** @param records of one topic, without timestamps */
+    static CompletionStage<List<Object[]>> writeAll(SqlSession session, List<OutgoingRecord> records) {
+        return session.query(
+                PRODUCE_MANY,
+                records.get(0).topic(),
+                records.stream().map(OutgoingRecord::key).toArray(byte[][]::new),
+                records.stream().map(OutgoingRecord::value).toArray(byte[][]::new),
+                records.stream().map(record -> json(record.headers())).toArray(String[]::new),
+                records.stream().map(OutgoingRecord::partition).toArray(Integer[]::new));
+    }
+
+    private static @Nullable String json(List<RecordHeader> headers) {
+        if (headers.isEmpty()) {
+            return null;
+        }
         JsonArray all = new JsonArray();
         for (RecordHeader header : headers) {
             byte[] value = header.value();

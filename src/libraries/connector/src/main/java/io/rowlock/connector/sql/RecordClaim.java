@@ -7,6 +7,7 @@ import io.rowlock.positions.Positions.RecordId;
 import io.rowlock.positions.SqlSession;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
@@ -71,6 +72,19 @@ public final class RecordClaim {
                     return SqlSession.forEach(copies, copy -> Outbox.writeCopy(session, copy))
                             .thenApply(done -> isNew);
                 });
+    }
+
+    /** Whether one step of the position can pass both records. */
+    boolean follows(RecordClaim previous) {
+        return partition == previous.partition
+                && record.offset() > previous.record.offset()
+                && Objects.equals(record.topicId(), previous.record.topicId());
+    }
+
+    /** Advances the position past a later record, in the transaction that has found this one unprocessed. */
+    CompletionStage<Boolean> advanceThrough(SqlSession session, RecordClaim last) {
+        return Positions.advance(session, partition.key, record.offset() + 1, last.id(), last.id())
+                .thenApply(isNew -> Positions.allOrNone(List.of(true, isNew)));
     }
 
     private RecordId id() {

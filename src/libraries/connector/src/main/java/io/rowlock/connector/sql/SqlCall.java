@@ -13,9 +13,16 @@ import org.jspecify.annotations.Nullable;
 /** One call of a method that advances a position, writes its result to an outbox, or both. Confined to the calling thread. */
 final class SqlCall {
 
+    /** Calls the method once more, for another record. */
+    interface Repeat {
+        @Nullable
+        Object with(Message<?> joining) throws Exception;
+    }
+
     private final SqlRuntime runtime;
     private final Method method;
     private final @Nullable Message<?> message;
+    private final @Nullable RecordGroup group;
     private final List<SqlMethods.OutboxWriter> writers;
 
     private @Nullable JdbcDatabase database;
@@ -26,6 +33,8 @@ final class SqlCall {
         this.runtime = runtime;
         this.method = method;
         this.message = message;
+        this.group =
+                message == null ? null : message.getMetadata(RecordGroup.class).orElse(null);
         this.writers = writers;
     }
 
@@ -35,11 +44,11 @@ final class SqlCall {
 
     /** Runs the work in the current transaction, after the position and before the result. Returns null if the work was skipped. */
     @Nullable
-    Object run(Callable<@Nullable Object> work) throws Exception {
+    Object run(Callable<@Nullable Object> work, @Nullable Repeat repeat) throws Exception {
         ClaimAttempt claims = ClaimAttempt.begin(message);
         if (claims == null) {
             database = writers.get(0).database().get();
-            return write(work.call());
+            return write(message, work.call());
         }
         JdbcDatabase own = (JdbcDatabase) claims.database();
         database = own;
@@ -47,9 +56,18 @@ final class SqlCall {
             return null;
         }
         try {
-            Object result = write(Rollbacks.callOuter(runtime, work));
+            if (group != null) {
+                group.begin();
+            }
+            Object result = write(message, Rollbacks.callOuter(runtime, work));
             if (result == null || writers.isEmpty()) {
                 own.inCurrentTransaction(Rollbacks::requireNotAborted);
+            }
+            if (group != null && message != null && repeat != null) {
+                group.runAfter(
+                        PositionAttempt.claims(message).get(0),
+                        own,
+                        joining -> write(joining, Rollbacks.callOuter(runtime, () -> repeat.with(joining))));
             }
             return result;
         } catch (Exception | Error e) {
@@ -72,7 +90,8 @@ final class SqlCall {
     private boolean mayCommit(JdbcDatabase own, Exception failure) {
         // The position is past a whole batch, whose later records have not run. The channel splits it after the
         // rollback.
-        boolean isBatch = message != null && PositionAttempt.claims(message).size() > 1;
+        boolean isBatch = (message != null && PositionAttempt.claims(message).size() > 1)
+                || (group != null && group.joined() > 0);
         if (isBatch || !runtime.commitsAfter(method, failure) || SqlFailures.isTransient(failure, 0) || !isUsable()) {
             return false;
         }
@@ -108,9 +127,9 @@ final class SqlCall {
         }
     }
 
-    private @Nullable Object write(@Nullable Object result) {
+    private @Nullable Object write(@Nullable Message<?> incoming, @Nullable Object result) {
         if (result != null && !writers.isEmpty()) {
-            Message<?> outgoing = SqlMethods.outgoing(message == null ? Message.of(result) : message, result);
+            Message<?> outgoing = SqlMethods.outgoing(incoming == null ? Message.of(result) : incoming, result);
             writers.forEach(writer -> writer.write().accept(outgoing));
             hasWritten = true;
         }
@@ -120,14 +139,16 @@ final class SqlCall {
     /** Runs an attempt of {@code @Retry} with its position and its result in a transaction of its own. */
     @Nullable
     Object attemptInNewTransaction(Callable<@Nullable Object> body) throws Exception {
-        return runtime.inNewTransaction(() -> run(() -> {
-            Object result = body.call();
-            if (Thread.currentThread().isInterrupted()) {
-                // @Timeout discards this result, so it must not commit.
-                throw new InterruptedException("The attempt was interrupted");
-            }
-            return result;
-        }));
+        return runtime.inNewTransaction(() -> run(
+                () -> {
+                    Object result = body.call();
+                    if (Thread.currentThread().isInterrupted()) {
+                        // @Timeout discards this result, so it must not commit.
+                        throw new InterruptedException("The attempt was interrupted");
+                    }
+                    return result;
+                },
+                null));
     }
 
     /** Runs an attempt of {@code @Retry} inside {@link #run}. It first undoes the writes of the previous attempt. */

@@ -1,7 +1,9 @@
 package io.rowlock.connector.sql;
 
+import io.opentelemetry.context.Scope;
 import io.rowlock.connector.config.MethodChannels;
 import io.smallrye.reactive.messaging.GenericPayload;
+import io.smallrye.reactive.messaging.TracingMetadata;
 import io.smallrye.reactive.messaging.providers.locals.LocalContextMetadata;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
@@ -12,6 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.eclipse.microprofile.reactive.messaging.Message;
@@ -24,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * <ol>
  *   <li>{@link #aroundCall}, which keeps a written result from the runtime;
  *   <li>the interceptor of {@code @Transactional};
- *   <li>{@link #inTransaction}, which advances the position and writes the result;
+ *   <li>{@link #inTransaction}, which advances the position, writes the result, and runs the rest of a {@link RecordGroup};
  *   <li>the application's interceptors, and that of {@code @Retry};
  *   <li>{@link #aroundAttempt}, which drops the writes of a failed attempt.
  * </ol>
@@ -62,6 +65,12 @@ public final class SqlMethods {
     private final Set<String> boundChannels = ConcurrentHashMap.newKeySet();
     private final Map<Method, Traits> traits = new ConcurrentHashMap<>();
     private final ReactiveMethods reactive = new ReactiveMethods(this);
+    private final BiFunction<Method, Message<?>, @Nullable Object[]> arguments;
+
+    /** @param arguments returns those of a method for a message that joins the transaction of another */
+    public SqlMethods(BiFunction<Method, Message<?>, @Nullable Object[]> arguments) {
+        this.arguments = arguments;
+    }
 
     /** Returns the counterpart for methods that return a {@code Uni}. */
     public ReactiveMethods reactive() {
@@ -137,7 +146,20 @@ public final class SqlMethods {
         }
         SqlCall call = new SqlCall(runtime, method, message, writers);
         invocation.getContextData().put(CALL, new Running(call, known.attempts()));
-        return known.attempts() == Attempts.NEW_TRANSACTIONS ? invocation.proceed() : call.run(invocation::proceed);
+        if (known.attempts() == Attempts.NEW_TRANSACTIONS) {
+            return invocation.proceed();
+        }
+        return call.run(invocation::proceed, joining -> proceedWith(invocation, joining));
+    }
+
+    private @Nullable Object proceedWith(InvocationContext invocation, Message<?> message) throws Exception {
+        invocation.setParameters(arguments.apply(invocation.getMethod(), message));
+        try (Scope trace = message.getMetadata(TracingMetadata.class)
+                .map(TracingMetadata::getCurrentContext)
+                .orElseGet(io.opentelemetry.context.Context::root)
+                .makeCurrent()) {
+            return invocation.proceed();
+        }
     }
 
     private static Attempts attemptsOf(SqlRuntime runtime, Method method) {

@@ -9,6 +9,7 @@ import io.rowlock.connector.config.GroupAttributes;
 import io.rowlock.connector.config.MethodChannels;
 import io.rowlock.connector.config.TopicSelection;
 import io.smallrye.mutiny.Uni;
+import io.smallrye.reactive.messaging.GenericPayload;
 import io.smallrye.reactive.messaging.MutinyEmitter;
 import io.smallrye.reactive.messaging.Targeted;
 import io.smallrye.reactive.messaging.annotations.Blocking;
@@ -77,6 +78,8 @@ public final class SqlModes {
     public @Nullable ExactlyOnce exactlyOnce(
             ConnectorAttributesIncomingConfiguration config, Map<String, String> attributes, boolean hasGroup) {
         if (!config.getExactlyOnce() && !new GroupAttributes(attributes).isInbox()) {
+            groupRules(config)
+                    .require(config.getRecordsPerTransaction() == 1, "it has no transaction. Set exactly-once=true");
             return null;
         }
         Rules rules = new Rules("Channel " + config.getChannel() + " cannot be exactly-once: ");
@@ -115,7 +118,38 @@ public final class SqlModes {
                     outgoingAttribute(output, "datasource").equals(config.getDatasource()),
                     "one transaction cannot span 2 datasources. Set the same datasource on channel " + output);
         }
-        return new ExactlyOnce(config.getChannel(), database, config.getBatch(), strategy);
+        if (config.getRecordsPerTransaction() != 1) {
+            checkGroups(config, attributes, method, database);
+        }
+        return new ExactlyOnce(
+                config.getChannel(), database, config.getBatch(), strategy, config.getRecordsPerTransaction());
+    }
+
+    private static Rules groupRules(ConnectorAttributesIncomingConfiguration config) {
+        return new Rules("Channel " + config.getChannel() + " cannot use records-per-transaction="
+                + config.getRecordsPerTransaction() + ": ");
+    }
+
+    private static void checkGroups(
+            ConnectorAttributesIncomingConfiguration config,
+            Map<String, String> attributes,
+            Method method,
+            Database database) {
+        Rules rules = groupRules(config);
+        int records = config.getRecordsPerTransaction();
+        rules.require(
+                records >= 1 && records <= GroupLimit.RECORDS_MAX, "give a number from 1 to " + GroupLimit.RECORDS_MAX);
+        rules.require(!config.getBatch(), "a batch already has one transaction. Set max.poll.records instead");
+        rules.require(
+                !new GroupAttributes(attributes).isInbox(), "an inbox commits each record. Raise concurrency instead");
+        rules.require(
+                database instanceof JdbcDatabase, "it needs JDBC and @Transactional. Take a List of records instead");
+        rules.require(
+                method.getParameterTypes()[0] != GenericPayload.class,
+                name(method) + " takes a GenericPayload. Take the payload and its metadata as parameters instead");
+        rules.require(
+                !isRetried(method),
+                "the retries of " + name(method) + " would undo other records. Use failure-strategy instead");
     }
 
     /** Whether the method of an incoming channel returns its results to an outbox. */

@@ -43,6 +43,11 @@ public interface SqlRuntime {
     /** Passes true to {@code listener} if the current transaction commits, and false otherwise. */
     void afterCompletion(Consumer<Boolean> listener);
 
+    /** Returns what {@link #setResource} has attached to the current transaction, or null. */
+    <T> @Nullable T resource(Class<T> type);
+
+    <T> void setResource(Class<T> type, T resource);
+
     /** Suspends the current transaction, and runs {@code work} in a new one. An exception rolls it back. */
     @Nullable
     Object inNewTransaction(Callable<@Nullable Object> work) throws Exception;

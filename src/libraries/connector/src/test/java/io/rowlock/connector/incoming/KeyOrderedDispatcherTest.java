@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntConsumer;
 import org.junit.jupiter.api.Test;
 
 /** Uses strings as records, with their first letter as the ordering key. */
@@ -22,11 +23,11 @@ class KeyOrderedDispatcherTest {
     private static final int WAITING_MAX = 4;
 
     private final Queue<Runnable> tasks = new ArrayDeque<>();
-    private final Map<String, Runnable> inProcess = new HashMap<>();
+    private final Map<String, IntConsumer> inProcess = new HashMap<>();
     private final AtomicInteger asked = new AtomicInteger();
     private final KeyOrderedDispatcher<String, String> lanes = new KeyOrderedDispatcher<>(
             text -> text.substring(0, 1),
-            (text, over) -> {
+            (text, behind, over) -> {
                 inProcess.put(text, over);
                 return text.endsWith("-")
                         ? Uni.createFrom().nullItem()
@@ -55,8 +56,25 @@ class KeyOrderedDispatcherTest {
     }
 
     private void end(String text) {
-        Objects.requireNonNull(inProcess.remove(text)).run();
+        end(text, 1);
+    }
+
+    private void end(String text, int finished) {
+        Objects.requireNonNull(inProcess.remove(text)).accept(finished);
         run();
+    }
+
+    @Test
+    void aRecordIsRepeatedOrFinishesThoseBehindIt() {
+        AssertSubscriber<String> subscriber = read("a1 a2 a3 a4 a5", "a6");
+        subscriber.request(100);
+        run();
+        end("a1", 0);
+        assertThat(asked).hasValue(1);
+        end("a1", 3);
+        assertThat(asked).hasValue(2);
+        end("a4", 2);
+        subscriber.assertItems("a1", "a1", "a4", "a6");
     }
 
     @Test
@@ -115,9 +133,9 @@ class KeyOrderedDispatcherTest {
         AssertSubscriber<String> subscriber = read("a1 a2 a3");
         subscriber.request(100);
         run();
-        Runnable first = Objects.requireNonNull(inProcess.get("a1"));
-        first.run();
-        first.run();
+        IntConsumer first = Objects.requireNonNull(inProcess.get("a1"));
+        first.accept(1);
+        first.accept(1);
         run();
         subscriber.assertItems("a1", "a2");
     }

@@ -31,6 +31,10 @@ final class ServerRules {
                     "Channel " + channel
                             + ": checkpoint.state-store=database needs Quarkus. Keep the state in a table, with exactly-once=true");
         }
+        if (config.getOptionalValue("records-per-transaction", Integer.class).orElse(1) != 1) {
+            throw new IllegalArgumentException("Channel " + channel
+                    + ": records-per-transaction needs Quarkus. Set batch=true, and take a List of records");
+        }
         if (config.getOptionalValue("concurrency", Integer.class).orElse(1) > 1
                 && TopicSelection.baseChannelName(channel).equals(channel)) {
             LOG.log(
