@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 class GroupLimitTest {
 
-    private static final Exception BAD_RECORD = new IllegalArgumentException("no such account");
+    private final Exception badRecord = new IllegalArgumentException("no such account");
 
     private long nanos;
     private final GroupLimit limit = new GroupLimit("payments", 64, () -> nanos);
@@ -41,13 +41,13 @@ class GroupLimitTest {
     @Test
     void badRecordsEndTheGroupsOnlyIfEachSecondRecordFails() {
         for (int i = 0; i < GroupLimit.EARLY_FAILURES_MAX; i++) {
-            limit.onFailure(2, BAD_RECORD, false);
+            limit.onFailure(2, badRecord, false);
             limit.onCommit(20);
         }
         assertThat(limit.records()).isEqualTo(64);
 
         for (int i = 0; i < GroupLimit.EARLY_FAILURES_MAX; i++) {
-            limit.onFailure(2, BAD_RECORD, false);
+            limit.onFailure(2, badRecord, false);
             limit.onCommit(1);
         }
         assertThat(limit.records()).isOne();
