@@ -56,7 +56,8 @@ class WholeYearTest extends OrdinaryYearTest {
     @Test
     @Order(20)
     void aServiceScalesUpAndDown() throws Throwable {
-        Service second = new Services(site).quarkus("second");
+        // The pools of all services together must stay below PostgreSQL's 100 connections.
+        Service second = new Services(site).quarkus("second", "-Dquarkus.datasource.jdbc.max-size=8");
         duringBacklog(200, () -> {
             second.start();
             try {
