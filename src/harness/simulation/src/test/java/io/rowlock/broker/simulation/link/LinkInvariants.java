@@ -103,8 +103,8 @@ final class LinkInvariants {
 
     /** Invariant 17. A backup from before the skip may lack the report, and lists its own loss instead. */
     private void checkSkipIsReported(int index, LogSnapshot log, Copy copy) {
-        if (log.startOffset() > 0
-                && copy.start() > log.startOffset()
+        if (copy.start() > log.startOffset()
+                && hasSkippedAfterItsBeginning(log)
                 && copy.start() > source.logs().get(index).firstOffset()
                 && !cluster.world.restores.mayHaveLost(
                         0, firstSkipMillis.computeIfAbsent(index, any -> cluster.world.nowMillis()))) {
@@ -115,6 +115,13 @@ final class LinkInvariants {
                         17, "partition " + index + " has skipped to " + copy.start() + " without a report");
             }
         }
+    }
+
+    /** A copy's first skip starts at offset 0. It passes what the source had deleted before the copy began, which is no loss. */
+    private static boolean hasSkippedAfterItsBeginning(LogSnapshot log) {
+        return Records.batches(log).stream()
+                .map(LinkBoundary::of)
+                .anyMatch(gap -> gap != null && gap.copyId().equals(LinkBoundary.GAP) && gap.copiedEnd() > 0);
     }
 
     static Copy read(LogSnapshot log) {
