@@ -41,7 +41,7 @@ public final class WriteBackPacer {
     private static final double SATURATED_SHARE = 0.33;
 
     /** A longer saturation is an overload. Its write-back cannot be saved up for a quiet time. */
-    static final Duration BURST = Duration.ofSeconds(3);
+    static final Duration BURST = Duration.ofSeconds(10);
 
     /** @param bytes as of the pass's start, because they must not change during the sort */
     private record Unsynced(SegmentFile file, long bytes) {}
