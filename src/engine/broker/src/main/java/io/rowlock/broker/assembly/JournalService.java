@@ -35,6 +35,7 @@ final class JournalService {
                 config.journal().writeBackBytes(),
                 threads.journalUpkeep(),
                 bypass::onOverload,
+                bypass::isDiskTheLimit,
                 ports.clock(),
                 ports.scheduler());
         this.committer =

@@ -31,6 +31,12 @@ public final class JournalBypass {
     /** Rates that differ by less count as equal. */
     private static final double TOLERANCE = 0.05;
 
+    /** A bypass that is this much faster shows that the disk limits the node. */
+    private static final double CLEAR_GAIN = 1.25;
+
+    /** How long that result holds. */
+    static final Duration MEMORY = Duration.ofMinutes(1);
+
     private record Sample(long nanos, Map<SegmentFile, Long> writtenBytes, long totalBytes, long unsyncedBytes) {
         /** Records that wait for their second write count half. */
         double bytesPerSecondSince(Sample before) {
@@ -57,6 +63,7 @@ public final class JournalBypass {
     private long bypassedPeriods;
     private double journaledBytesPerSecond;
     private long retryNanos;
+    private long limitedUntilNanos;
 
     /** @param chosen receives the segments that bypass the journal from now on */
     public JournalBypass(FileHandleCache files, Consumer<Set<SegmentFile>> chosen, Clock clock, Scheduler scheduler) {
@@ -65,6 +72,12 @@ public final class JournalBypass {
         this.clock = clock;
         this.scheduler = scheduler;
         this.retryNanos = clock.monotonicNanos();
+        this.limitedUntilNanos = retryNanos;
+    }
+
+    /** Whether a recent bypass was clearly faster than the journal. */
+    public synchronized boolean isDiskTheLimit() {
+        return clock.monotonicNanos() - limitedUntilNanos < 0;
     }
 
     /** Call it repeatedly while the journal stays saturated beyond a burst. */
@@ -113,6 +126,9 @@ public final class JournalBypass {
 
     private void continueIfFaster(Sample start, Sample end) {
         double bytesPerSecond = end.bytesPerSecondSince(start);
+        if (bytesPerSecond > CLEAR_GAIN * journaledBytesPerSecond && bypassedPeriods > 1) {
+            limitedUntilNanos = end.nanos() + MEMORY.toNanos();
+        }
         if (bytesPerSecond > (1 - TOLERANCE) * journaledBytesPerSecond) {
             bypass(start, end);
         } else {

@@ -9,6 +9,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 
 /**
  * Syncs segments in small steps while the journal is in use. Thread-safe, never blocks.
@@ -50,6 +51,7 @@ public final class WriteBackPacer {
     private final long stepBytes;
     private final Executor pool;
     private final Runnable onOverload;
+    private final BooleanSupplier isDiskTheLimit;
     private final Clock clock;
     private final Scheduler scheduler;
 
@@ -70,15 +72,18 @@ public final class WriteBackPacer {
      * @param stepBytes a file with this many unsynced bytes is synced
      * @param pool runs one blocking sync at a time
      * @param onOverload runs repeatedly while the journal stays saturated beyond a burst. It must not block
+     * @param isDiskTheLimit whether a saturation is known to be no burst, as when new segments have ended a bypass of the journal
      */
     public WriteBackPacer(
             FileHandleCache files,
             long stepBytes,
             Executor pool,
             Runnable onOverload,
+            BooleanSupplier isDiskTheLimit,
             Clock clock,
             Scheduler scheduler) {
         this.onOverload = onOverload;
+        this.isDiskTheLimit = isDiskTheLimit;
         this.files = files;
         this.stepBytes = stepBytes;
         this.pool = pool;
@@ -115,7 +120,7 @@ public final class WriteBackPacer {
         boolean saturated = bulkNanos >= SATURATED_SHARE * nanos;
         bulkNanos = 0;
         saturatedNanos = Math.max(0, Math.min(saturatedNanos + (saturated ? nanos : -nanos), 2 * BURST.toNanos()));
-        inBurst = saturated && saturatedNanos < BURST.toNanos();
+        inBurst = saturated && saturatedNanos < BURST.toNanos() && !isDiskTheLimit.getAsBoolean();
         if (saturated && !inBurst) {
             onOverload.run();
         }

@@ -18,6 +18,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -33,8 +34,15 @@ class WriteBackPacerTest {
     private final LogEnvironment environment = new LogEnvironment(disk, clock, new SimRandom(1));
     private final Queue<Runnable> pool = new ArrayDeque<>();
     private final AtomicInteger overloads = new AtomicInteger();
+    private final AtomicBoolean isDiskTheLimit = new AtomicBoolean();
     private final WriteBackPacer pacer = new WriteBackPacer(
-            environment.fileHandles(), STEP, pool::add, overloads::incrementAndGet, clock, scheduler);
+            environment.fileHandles(),
+            STEP,
+            pool::add,
+            overloads::incrementAndGet,
+            isDiskTheLimit::get,
+            clock,
+            scheduler);
     private final List<SegmentFile> files = new ArrayList<>();
 
     @BeforeEach
@@ -153,6 +161,17 @@ class WriteBackPacerTest {
         commit();
         saturate(file, WriteBackPacer.WINDOW.multipliedBy(2));
         assertThat(file.isUnsynced()).as("unsynced in the next burst").isTrue();
+    }
+
+    @Test
+    void aDiskThatIsKnownToBeTheLimitHasNoBurst() throws IOException {
+        isDiskTheLimit.set(true);
+        SegmentFile file = fileWith(0);
+
+        saturate(file, WriteBackPacer.WINDOW.multipliedBy(3));
+
+        assertThat(file.isUnsynced()).isFalse();
+        assertThat(overloads).hasPositiveValue();
     }
 
     private void saturate(SegmentFile file, Duration time) throws IOException {
