@@ -28,11 +28,11 @@ import io.rowlock.protocol.message.OffsetFetchResponse;
 import io.rowlock.testkit.tier.SafetyTier;
 import io.rowlock.testkit.wait.Wait;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -116,6 +116,21 @@ class ConsumerGroupApisTest extends GroupApisFixture {
         assertThat(describe().groupState()).isEqualTo("Empty");
         assertThat(deleteGroup()).isZero();
         assertThat(describe().errorCode()).isEqualTo(ErrorCode.GROUP_ID_NOT_FOUND.code());
+    }
+
+    @Test
+    void aMemberIsRemovedBeforeItsSessionEndsIfItsConnectionCloses() throws IOException {
+        long begin = System.nanoTime();
+        try (BrokerClient killed = new BrokerClient(secured.broker)) {
+            killed.ask(ApiKey.CONSUMER_GROUP_HEARTBEAT, version, join("killed"));
+        }
+        assertThat(describe().members()).hasSize(1);
+
+        Wait.until("the member is removed", () -> describe().members().isEmpty());
+
+        assertThat(Duration.ofNanos(System.nanoTime() - begin))
+                .as("its session timeout")
+                .isLessThan(Duration.ofSeconds(45));
     }
 
     private short deleteGroup() throws IOException {
@@ -266,21 +281,32 @@ class ConsumerGroupApisTest extends GroupApisFixture {
         Acl first = allow(AclOperation.DESCRIBE, ResourceType.TOPIC, "logs-a");
         Acl second = allow(AclOperation.ALL, ResourceType.TOPIC, "logs-b");
         secured.enforce(ofGroup, first, second);
-        AtomicInteger epoch =
-                new AtomicInteger(send(join("a").setSubscribedTopicNames(null).setSubscribedTopicRegex("logs-.*"))
-                        .memberEpoch());
-        awaitTopics(epoch, "logs-a");
+        ConsumerGroupHeartbeatRequest next = beat("a", 0).setTopicPartitions(List.of());
+        follow(next, send(join("a").setSubscribedTopicNames(null).setSubscribedTopicRegex("logs-.*")));
+        awaitTopics(next, "logs-a");
         client.create("logs-b", 1, Map.of());
-        awaitTopics(epoch, "logs-a", "logs-b");
+        awaitTopics(next, "logs-a", "logs-b");
 
         secured.enforce(ofGroup, second);
         assertThat(describe().errorCode()).isEqualTo(ErrorCode.TOPIC_AUTHORIZATION_FAILED.code());
-        awaitTopics(epoch, "logs-b");
+        awaitTopics(next, "logs-b");
     }
 
-    private void awaitTopics(AtomicInteger epoch, String... topics) {
+    /** Makes the next heartbeat confirm the response. The coordinator would otherwise wait a session timeout for that. */
+    private static void follow(ConsumerGroupHeartbeatRequest next, ConsumerGroupHeartbeatResponse response) {
+        next.setMemberEpoch(response.memberEpoch());
+        if (response.assignment() != null) {
+            next.setTopicPartitions(response.assignment().topicPartitions().stream()
+                    .map(topic -> new ConsumerGroupHeartbeatRequest.TopicPartitions()
+                            .setTopicId(topic.topicId())
+                            .setPartitions(topic.partitions()))
+                    .toList());
+        }
+    }
+
+    private void awaitTopics(ConsumerGroupHeartbeatRequest next, String... topics) {
         Wait.until("the member has " + List.of(topics), () -> {
-            epoch.set(send(beat("a", epoch.get()).setTopicPartitions(List.of())).memberEpoch());
+            follow(next, send(next));
             return describe().members().stream()
                     .flatMap(member -> member.assignment().topicPartitions().stream())
                     .map(ConsumerGroupDescribeResponse.TopicPartitions::topicName)

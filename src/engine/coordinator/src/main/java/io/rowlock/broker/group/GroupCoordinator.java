@@ -256,6 +256,20 @@ public final class GroupCoordinator {
         dispatch(groupId, ClassicProtocol.resolver(groupId, false), host, event, true, e -> onError.accept(e.error()));
     }
 
+    /** Applies {@link Group#onDisconnected}. If this node cannot serve the group now, the member keeps its whole session. */
+    public void onDisconnected(String groupId, String memberId, Executor host) {
+        if (stopping) {
+            return;
+        }
+        GroupResolver<Group> resolver = (existing, context) -> {
+            if (existing == null) {
+                throw new GroupException(ErrorCode.GROUP_ID_NOT_FOUND);
+            }
+            return existing;
+        };
+        dispatch(groupId, resolver, host, (group, now) -> group.onDisconnected(memberId, now), true, rejection -> {});
+    }
+
     private <G extends Group> void dispatch(
             String groupId,
             GroupResolver<G> resolver,

@@ -207,6 +207,33 @@ class ConsumerGroupTest {
     }
 
     @Test
+    void aDisconnectedMemberIsRemovedShortlyAfterItsHeartbeatWasDue() {
+        Member a = new Member("a").beat();
+        Member b = joinLater("b");
+        settle(List.of(a, b));
+        node.coordinator().onDisconnected(GROUP, "a", Runnable::run);
+        node.elapse(Duration.ofMillis(7_999));
+        assertThat(b.exchange().intervalMs()).isEqualTo(ConsumerGroup.WAITING_INTERVAL_MS);
+        assertThat(stored().members()).hasSize(2);
+
+        node.elapse(Duration.ofMillis(1));
+
+        assertThat(b.beat().owned).hasSize(2);
+    }
+
+    @Test
+    void aMemberThatReconnectsKeepsItsWholeSession() {
+        Member a = new Member("a").beat();
+        node.coordinator().onDisconnected(GROUP, "a", Runnable::run);
+        node.elapse(Duration.ofSeconds(7));
+        a.beat();
+
+        node.elapse(Duration.ofSeconds(44));
+
+        assertThat(a.beat().owned).hasSize(2);
+    }
+
+    @Test
     void aMemberThatMissesSeveralResponsesKeepsItsPartitions() {
         Member a = new Member("a").beat();
         for (int partitions = 3; partitions < 6; partitions++) {

@@ -26,6 +26,7 @@ public final class HeartbeatHandler implements ApiHandler<HeartbeatRequest, Hear
             callback.accept(error);
             return;
         }
+        ConnectedMembers.add(context, coordinator, request.groupId(), request.memberId());
         MemberClaim claim = new MemberClaim(request.memberId(), request.groupInstanceId(), request.generationId());
         coordinator.onGroupImmediately(
                 request.groupId(),

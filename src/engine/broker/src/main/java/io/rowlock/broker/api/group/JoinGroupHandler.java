@@ -41,6 +41,7 @@ public final class JoinGroupHandler implements ApiHandler<JoinGroupRequest, Join
             onError.accept(error);
             return;
         }
+        ConnectedMembers.add(context, coordinator, request.groupId(), request.memberId());
         JoinCommand command = command(context, request);
         coordinator.onGroup(
                 request.groupId(),

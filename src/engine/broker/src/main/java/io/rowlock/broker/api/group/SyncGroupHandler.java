@@ -37,6 +37,7 @@ public final class SyncGroupHandler implements ApiHandler<SyncGroupRequest, Sync
             onError.accept(error);
             return;
         }
+        ConnectedMembers.add(context, coordinator, request.groupId(), request.memberId());
         SyncCommand command = command(request);
         coordinator.onGroup(
                 request.groupId(),

@@ -26,6 +26,8 @@ public final class ClassicGroup implements ClassicProtocol {
     /** A member's objects and ids, which {@link #bytes} leaves out. */
     private static final long MEMBER_MEMORY_BYTES = 1 << 10;
 
+    private static final String STREAMS_PROTOCOL = "stream";
+
     private final ClassicGroupMetadata state;
     private final Rebalance rebalance;
     private final JoinProcessor joining;
@@ -61,6 +63,7 @@ public final class ClassicGroup implements ClassicProtocol {
     @Override
     public Effects join(JoinCommand command, long nowNanos, Consumer<JoinResult> callback) {
         Effects.Builder effects = new Effects.Builder(nowNanos);
+        onRequest(command.memberId());
         joining.join(effects, command, callback);
         return end(effects);
     }
@@ -68,6 +71,7 @@ public final class ClassicGroup implements ClassicProtocol {
     @Override
     public Effects sync(SyncCommand command, long nowNanos, Consumer<SyncResult> callback) {
         Effects.Builder effects = new Effects.Builder(nowNanos);
+        onRequest(command.claim().memberId());
         syncing.sync(effects, command, callback);
         return end(effects);
     }
@@ -79,6 +83,10 @@ public final class ClassicGroup implements ClassicProtocol {
                 ? ErrorCode.COORDINATOR_NOT_AVAILABLE
                 : state.validateMember(claim);
         if (error == ErrorCode.NONE) {
+            ClassicMember member = state.members().get(claim.memberId());
+            if (member != null) {
+                member.onHeartbeat(nowNanos);
+            }
             renewSession(effects, claim);
             if (state.phase() == ClassicGroupState.PREPARING_REBALANCE) {
                 error = ErrorCode.REBALANCE_IN_PROGRESS;
@@ -92,6 +100,21 @@ public final class ClassicGroup implements ClassicProtocol {
     public Effects leave(List<LeavingMember> members, long nowNanos, Consumer<LeaveResult> callback) {
         Effects.Builder effects = new Effects.Builder(nowNanos);
         leaving.leave(effects, members, callback);
+        return end(effects);
+    }
+
+    /** Kafka Streams stops without leaving, so that a restart moves no state. Other protocols, such as Connect's, have their own rules. */
+    @Override
+    public Effects onDisconnected(String memberId, long nowNanos) {
+        ClassicMember member = state.members().get(memberId);
+        if (member == null
+                || member.instanceId() != null
+                || !usesConsumerProtocol()
+                || member.protocols().stream().anyMatch(each -> each.name().equals(STREAMS_PROTOCOL))) {
+            return Effects.NONE;
+        }
+        Effects.Builder effects = new Effects.Builder(nowNanos);
+        member.onDisconnected(effects);
         return end(effects);
     }
 
@@ -155,7 +178,15 @@ public final class ClassicGroup implements ClassicProtocol {
                 : state.validateMember(claim);
     }
 
+    private void onRequest(String memberId) {
+        ClassicMember member = state.members().get(memberId);
+        if (member != null) {
+            member.onRequest();
+        }
+    }
+
     private void renewSession(Effects.Builder effects, MemberClaim claim) {
+        onRequest(claim.memberId());
         ClassicMember member = state.members().get(claim.memberId());
         if (member != null && !member.isNew()) {
             member.renewSession(effects);

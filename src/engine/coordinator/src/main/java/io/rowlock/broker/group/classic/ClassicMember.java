@@ -5,8 +5,10 @@ import io.rowlock.broker.coordinator.store.group.JoinProtocol;
 import io.rowlock.broker.coordinator.store.group.MemberSnapshot;
 import io.rowlock.broker.group.effects.DeferredResponse;
 import io.rowlock.broker.group.effects.Effects;
+import io.rowlock.broker.group.model.Group;
 import io.rowlock.protocol.ErrorCode;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -36,6 +38,10 @@ public final class ClassicMember {
     /** The fixed cost of storing each of its protocols. */
     static final int PROTOCOL_BYTES = 64;
 
+    /** The default of Kafka's clients. */
+    private static final long HEARTBEAT_INTERVAL_MIN_NANOS =
+            Duration.ofSeconds(3).toNanos();
+
     private static final long NEVER = Long.MIN_VALUE / 2;
 
     private final String id;
@@ -55,6 +61,11 @@ public final class ClassicMember {
     private long deferredSinceNanos;
     private long lastResponseNanos = NEVER;
     private long sessionDeadlineNanos;
+    private long lastHeartbeatNanos = NEVER;
+    /** The protocol does not state it, so it follows the longest recent time between two heartbeats. */
+    private long heartbeatIntervalNanos = HEARTBEAT_INTERVAL_MIN_NANOS;
+    /** Whether a connection of the member has closed since its last request. */
+    private boolean isDisconnected;
 
     ClassicMember(String id, JoinCommand command) {
         this.id = id;
@@ -221,7 +232,7 @@ public final class ClassicMember {
             public void send(long nowNanos) {
                 deferredResponses--;
                 lastResponseNanos = nowNanos;
-                renewSession(nowNanos, Duration.ofMillis(sessionTimeoutMs));
+                renewSession(nowNanos, sessionTimeout());
                 response.send(nowNanos);
             }
 
@@ -258,8 +269,44 @@ public final class ClassicMember {
 
     /** Restarts the session timeout. */
     void renewSession(Effects.Builder effects) {
-        renewSession(effects.nowNanos(), Duration.ofMillis(sessionTimeoutMs));
+        renewSession(effects.nowNanos(), sessionTimeout());
         effects.addDeadline(sessionDeadlineNanos);
+    }
+
+    private Duration sessionTimeout() {
+        Duration requested = Duration.ofMillis(sessionTimeoutMs);
+        return isDisconnected
+                ? Collections.min(List.of(requested, Group.RECONNECT_TIME.plusNanos(heartbeatIntervalNanos)))
+                : requested;
+    }
+
+    /** Call it for each request of the member, before its session is renewed. */
+    void onRequest() {
+        isDisconnected = false;
+    }
+
+    void onHeartbeat(long nowNanos) {
+        long lastContactNanos = lastContactNanos();
+        if (lastContactNanos != NEVER) {
+            heartbeatIntervalNanos = Math.max(
+                    Math.max(HEARTBEAT_INTERVAL_MIN_NANOS, heartbeatIntervalNanos / 8 * 7),
+                    nowNanos - lastContactNanos);
+        }
+        lastHeartbeatNanos = nowNanos;
+    }
+
+    private long lastContactNanos() {
+        return Math.max(lastHeartbeatNanos, lastResponseNanos);
+    }
+
+    /** See {@link Group#onDisconnected}. The session also stays short after the response to a waiting request. */
+    void onDisconnected(Effects.Builder effects) {
+        isDisconnected = true;
+        if (!isNew && lastContactNanos() != NEVER) {
+            long heartbeatDueNanos = Math.max(effects.nowNanos(), lastContactNanos() + heartbeatIntervalNanos);
+            sessionDeadlineNanos = Math.min(sessionDeadlineNanos, heartbeatDueNanos + Group.RECONNECT_TIME.toNanos());
+            effects.addDeadline(sessionDeadlineNanos);
+        }
     }
 
     private void renewSession(long nowNanos, Duration timeout) {

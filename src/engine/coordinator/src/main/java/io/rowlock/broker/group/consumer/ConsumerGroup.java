@@ -116,6 +116,7 @@ public final class ConsumerGroup extends EpochGroup implements ClassicProtocol {
         }
         boolean waiting = matching
                 || !upToDate
+                || expectsDeparture(effects.nowNanos())
                 || groupEpoch() > assignmentEpoch()
                 || member.current().awaitsPartitions();
         HeartbeatResult result = new HeartbeatResult(

@@ -47,6 +47,8 @@ public abstract class EpochGroup implements Group {
     private @Nullable Set<String> hashedTopics;
     /** A lower bound of the next deadline. */
     private long nextDueNanos;
+    /** The end of the last session that a closed connection has shortened. */
+    private long departureNanos = Long.MIN_VALUE;
 
     /** Restores a group, or creates one from {@link EpochGroupSnapshot#empty}. The members' timeouts restart. */
     protected EpochGroup(EpochGroupSnapshot stored, GroupContext context) {
@@ -272,6 +274,27 @@ public abstract class EpochGroup implements Group {
     public Effects onTimer(long nowNanos) {
         nextDueNanos = Long.MAX_VALUE;
         return apply(nowNanos, membership::expire);
+    }
+
+    /** The heartbeat interval of a classic member is unknown here. */
+    @Override
+    public Effects onDisconnected(String memberId, long nowNanos) {
+        EpochMember member = members.find(memberId);
+        if (member == null
+                || member.metadata().instanceId() != null
+                || member.metadata().isClassic()) {
+            return Effects.NONE;
+        }
+        return apply(
+                nowNanos,
+                effects -> departureNanos = Math.max(
+                        departureNanos,
+                        member.shortenSession(effects, settings().heartbeatIntervalMs())));
+    }
+
+    /** Whether a member is likely to be removed soon. */
+    protected final boolean expectsDeparture(long nowNanos) {
+        return nowNanos <= departureNanos;
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.rowlock.broker.coordinator.store.group.EpochMemberSnapshot;
 import io.rowlock.broker.coordinator.store.group.MemberMetadata;
 import io.rowlock.broker.group.effects.DeferredResponse;
 import io.rowlock.broker.group.effects.Effects;
+import io.rowlock.broker.group.model.Group;
 import io.rowlock.broker.group.model.GroupException;
 import io.rowlock.protocol.ErrorCode;
 import java.time.Duration;
@@ -33,6 +34,7 @@ public final class EpochMember {
     /** The state that the last response described. It is persisted. */
     private @Nullable EpochMemberSnapshot delivered;
 
+    private long renewedNanos;
     private long sessionDueNanos = NEVER;
     private long rebalanceDueNanos = NEVER;
     /** Whether no response has been sent since the rebalance timeout started. */
@@ -106,8 +108,21 @@ public final class EpochMember {
     // Timeouts
 
     public void renewSession(Effects.Builder effects) {
-        sessionDueNanos = after(effects.nowNanos(), metadata().sessionTimeoutMs());
+        restartSession(effects.nowNanos());
         effects.addDeadline(sessionDueNanos);
+    }
+
+    private void restartSession(long nowNanos) {
+        renewedNanos = nowNanos;
+        sessionDueNanos = after(nowNanos, metadata().sessionTimeoutMs());
+    }
+
+    /** Returns the session's new end. See {@link Group#onDisconnected}. */
+    long shortenSession(Effects.Builder effects, int heartbeatIntervalMs) {
+        long heartbeatDueNanos = Math.max(effects.nowNanos(), after(renewedNanos, heartbeatIntervalMs));
+        sessionDueNanos = Math.min(sessionDueNanos, heartbeatDueNanos + Group.RECONNECT_TIME.toNanos());
+        effects.addDeadline(sessionDueNanos);
+        return sessionDueNanos;
     }
 
     /** Starts the rebalance timeout, unless it is running. The member is removed when it expires. */
@@ -137,7 +152,7 @@ public final class EpochMember {
     }
 
     private void restartTimeouts(long nowNanos) {
-        sessionDueNanos = after(nowNanos, metadata().sessionTimeoutMs());
+        restartSession(nowNanos);
         if (rebalanceUnannounced) {
             rebalanceDueNanos = after(nowNanos, metadata().rebalanceTimeoutMs());
         }

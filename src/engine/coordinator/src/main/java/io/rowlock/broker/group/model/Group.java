@@ -5,6 +5,7 @@ import io.rowlock.broker.coordinator.store.group.OffsetCommit;
 import io.rowlock.broker.coordinator.store.group.StoredGroup;
 import io.rowlock.broker.group.effects.Effects;
 import io.rowlock.protocol.ErrorCode;
+import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -13,6 +14,9 @@ import org.jspecify.annotations.Nullable;
  * monotonic nanoseconds.
  */
 public interface Group {
+
+    /** How long a running member may take to find its coordinator again. */
+    Duration RECONNECT_TIME = Duration.ofSeconds(3);
 
     String groupId();
 
@@ -50,6 +54,12 @@ public interface Group {
 
     /** Handles the timeouts that have expired, if any. */
     Effects onTimer(long nowNanos);
+
+    /**
+     * Shortens the session of a member whose connection has closed, as after kill -9. It ends {@link #RECONNECT_TIME} after the member's
+     * next heartbeat is due, unless that arrives. A static member keeps its session, which reserves its partitions for a restart.
+     */
+    Effects onDisconnected(String memberId, long nowNanos);
 
     /** Called after a topic was created or deleted, or got more partitions. */
     default Effects onTopicsChanged(long nowNanos) {

@@ -149,6 +149,10 @@ public final class ClassicGroupFixture {
         return reply;
     }
 
+    void disconnect(TestMember member) {
+        apply(group.onDisconnected(member.id(), nowNanos));
+    }
+
     void abandon(ErrorCode error) {
         apply(group.unload(error));
     }

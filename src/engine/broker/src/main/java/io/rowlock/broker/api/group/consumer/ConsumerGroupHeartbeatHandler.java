@@ -2,6 +2,7 @@ package io.rowlock.broker.api.group.consumer;
 
 import io.rowlock.broker.api.ApiHandler;
 import io.rowlock.broker.api.RequestContext;
+import io.rowlock.broker.api.group.ConnectedMembers;
 import io.rowlock.broker.api.group.GroupRequestStrings;
 import io.rowlock.broker.coordinator.store.group.AssignedPartition;
 import io.rowlock.broker.group.consumer.ConsumerGroup;
@@ -44,6 +45,7 @@ record ConsumerGroupHeartbeatHandler(ConsumerGroupApis apis, TopicPatterns patte
             onError.accept(rejection);
             return;
         }
+        ConnectedMembers.add(context, apis.coordinator(), request.groupId(), request.memberId());
         HeartbeatCommand command = command(context, request);
         apis.coordinator()
                 .onGroup(

@@ -2,6 +2,7 @@ package io.rowlock.broker.api.group.share;
 
 import io.rowlock.broker.api.ApiHandler;
 import io.rowlock.broker.api.RequestContext;
+import io.rowlock.broker.api.group.ConnectedMembers;
 import io.rowlock.broker.api.group.GroupRequestStrings;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.coordinator.store.group.AssignedPartition;
@@ -50,6 +51,7 @@ final class ShareGroupHeartbeatHandler implements ApiHandler<ShareGroupHeartbeat
             reply.accept(failure(rejection, ShareGroupApis.message(rejection, groupId)));
             return;
         }
+        ConnectedMembers.add(context, coordinator, request.groupId(), request.memberId());
         List<String> topics = request.subscribedTopicNames();
         ShareHeartbeat heartbeat = new ShareHeartbeat(
                 request.memberId(),
