@@ -56,6 +56,8 @@ public final class JdbcOutboxSource implements OutboxSource {
             "?, pg_catalog.array_append(?::bigint[], rowlock.outbox_first_id(" + CURSOR + "))";
     private static final String READ_FROM = OutboxRows.selectLeading(
             "SELECT *, ordinality AS n FROM rowlock.outbox_read_from(" + LANE_STARTS + ", ?, ?) WITH ORDINALITY");
+    private static final String READ_OTHERS = OutboxRows.selectLeading(
+            "SELECT *, ordinality AS n FROM rowlock.outbox_read_others(?, " + CURSOR + ", ?, ?, ?, ?) WITH ORDINALITY");
     private static final String POLL = "SELECT has_rows, next_due_ms, has_sinks, '' FROM rowlock.outbox_poll(?, ?)";
     private static final String POLL_RESULT =
             "SELECT has_rows, next_due_ms, ? OR EXISTS (SELECT FROM rowlock.sink WHERE active), pg_catalog.left(next_cursor, 1000000) FROM ";
@@ -108,7 +110,7 @@ public final class JdbcOutboxSource implements OutboxSource {
     private boolean hasCursor;
 
     /** Whether the script is later than that of 1.2.0. */
-    private boolean awaitsIntakes;
+    private boolean hasLatestSql;
 
     private LiveRows live = new LiveRows();
     private int backlogs;
@@ -142,7 +144,7 @@ public final class JdbcOutboxSource implements OutboxSource {
     @Override
     public CompletionStage<Boolean> claim(
             String clusterId, int nodeId, long token, Duration lease, boolean mayHavePredecessor) {
-        awaitsIntakes = false;
+        hasLatestSql = false;
         live = new LiveRows();
         parked.onClaim();
         canPoll = false;
@@ -206,7 +208,7 @@ public final class JdbcOutboxSource implements OutboxSource {
 
     @Override
     public CompletionStage<Poll> poll(int rowsMax, int bytesMax, Map<Long, Duration> intakeLags) {
-        if (!awaitsIntakes) {
+        if (!hasLatestSql) {
             return poll(rowsMax, bytesMax);
         }
         long[] ids = intakeLags.keySet().stream().mapToLong(Long::longValue).toArray();
@@ -240,6 +242,31 @@ public final class JdbcOutboxSource implements OutboxSource {
         return connections.call(connection -> {
             List<OutboxRow> rows = query(connection, hasCursor ? READ_FROM : READ, this::toRow, parameters);
             live.onRead(rows);
+            return rows;
+        });
+    }
+
+    @Override
+    public CompletionStage<List<OutboxRow>> readOthers(Set<String> topics, int rowsMax, int bytesMax) {
+        if (!hasLatestSql) {
+            return CompletableFuture.completedFuture(List.of());
+        }
+        OtherTopicsSearch search = live.others;
+        String cursor = live.cursor;
+        long endId = search.beginStep(topics, cursor, live.headId, rowsMax);
+        Object[] parameters = {
+            READ_MEMORY_MAX,
+            topics.toArray(String[]::new),
+            search.cursor,
+            search.firstId,
+            endId,
+            rowsMax,
+            bytesMax,
+            READ_MEMORY_MAX
+        };
+        return connections.call(connection -> {
+            List<OutboxRow> rows = query(connection, READ_OTHERS, this::toRow, parameters);
+            search.endStep(rows, cursor);
             return rows;
         });
     }
@@ -303,8 +330,8 @@ public final class JdbcOutboxSource implements OutboxSource {
         return connections.call(connection -> {
             hasCursor = hasCursor || connections.hasFunction(connection, "outbox_poll_from");
             canPoll = canPoll || hasCursor || connections.hasFunction(connection, "outbox_poll");
-            awaitsIntakes = awaitsIntakes || (hasCursor && connections.hasFunction(connection, "outbox_poll_read"));
-            if (awaitsIntakes && isAttached) {
+            hasLatestSql = hasLatestSql || (hasCursor && connections.hasFunction(connection, "outbox_read_others"));
+            if (hasLatestSql && isAttached) {
                 query(connection, "SELECT rowlock.follow_roles()", row -> true);
             }
             List<PartitionId> lanes = live.lanes();

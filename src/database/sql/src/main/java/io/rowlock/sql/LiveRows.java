@@ -24,6 +24,11 @@ final class LiveRows {
     /** The {@code ctid} of the lease's row, or any other one. */
     String leasePlace = "(0,1)";
 
+    /** The first id of the main queue in the last read that had one. */
+    long headId;
+
+    final OtherTopicsSearch others = new OtherTopicsSearch();
+
     /** No row of a lane is below this id. Only the claim's holder adds rows to lanes. */
     private final Map<PartitionId, Long> firstIds = new HashMap<>();
 
@@ -43,6 +48,7 @@ final class LiveRows {
             }
             previous = lane;
         }
+        rows.stream().filter(row -> row.lane() == null).findFirst().ifPresent(row -> headId = row.id());
     }
 
     void onWritten(OutboxChanges changes) {

@@ -205,6 +205,28 @@ BEGIN
 END
 $$;
 
+-- The first rows of the main queue below end_id that have none of these topics. The cursor's snapshot has no such row below first_id.
+CREATE OR REPLACE FUNCTION rowlock.outbox_read_others(
+    topics text[], c rowlock.outbox_cursor, first_id bigint, end_id bigint, rows_max integer, bytes_max integer)
+RETURNS SETOF rowlock.outbox
+LANGUAGE plpgsql STABLE SET search_path = pg_catalog, pg_temp SET enable_seqscan = off SET enable_bitmapscan = off SET jit = off
+SET plan_cache_mode = force_generic_plan AS $$
+DECLARE
+    next_row rowlock.outbox;
+    bytes bigint := 0;
+BEGIN
+    c.first_id := greatest(c.first_id, first_id);
+    first_id := rowlock.outbox_first_id(c);
+    FOR next_row IN
+        SELECT * FROM rowlock.outbox WHERE lane = '' AND id >= first_id AND id < end_id AND topic <> ALL (topics) ORDER BY id LIMIT rows_max
+    LOOP
+        RETURN NEXT next_row;
+        bytes := bytes + next_row.size;
+        EXIT WHEN bytes >= bytes_max;
+    END LOOP;
+END
+$$;
+
 -- Counts up to rows_max rows of the lanes, and finds the time of the oldest.
 CREATE OR REPLACE FUNCTION rowlock.outbox_count_from(lanes text[], first_ids bigint[], rows_max integer, OUT waiting bigint, OUT oldest timestamptz)
 LANGUAGE plpgsql STABLE SET search_path = pg_catalog, pg_temp SET enable_seqscan = off SET enable_bitmapscan = off SET jit = off

@@ -75,6 +75,7 @@ final class RelaySession {
     private final ParkingCheck rejections;
     private final PositionRewind positions;
     private final RowOrder order = new RowOrder();
+    private final BacklogTopics backlog = new BacklogTopics();
     private final ParkedRetries retries;
 
     /** Each round takes the next epoch, and a new producer id once the epochs are used up. */
@@ -206,12 +207,22 @@ final class RelaySession {
                 })
                 .thenCompose(returned -> write(returned).thenCompose(written -> {
                     BatchPlan plan = new BatchPlan(environment, relayPartitions, order, checked, image);
+                    Set<String> leftOut = returned.isEmpty() && hasRoom() ? backlog.nextLeftOut() : Set.of();
+                    if (!leftOut.isEmpty()) {
+                        return relayOthers(plan, leftOut);
+                    }
                     // The plan must see the returned rows, and several lanes could fill a read before the main queue.
                     return pollAndRelay(plan, returned.isEmpty() ? READ_LANES_MAX : 1, expectsRows, !settled.isEmpty())
                             .thenApply(activity -> returned.isEmpty() && !(retries.isPassing() && hasRoom())
                                     ? activity
                                     : Activity.BACKLOG);
                 }));
+    }
+
+    private CompletionStage<Activity> relayOthers(BatchPlan plan, Set<String> leftOut) {
+        return source.readOthers(leftOut, pace.scale(READ_ROWS_MAX), pace.scale(READ_BYTES_MAX))
+                .thenComposeAsync(rows -> relay(plan, List.of(), rows, true), thread)
+                .thenApply(activity -> Activity.BACKLOG);
     }
 
     private boolean hasRoom() {
@@ -282,6 +293,7 @@ final class RelaySession {
                 .filter(id -> !isFull(parts.getOrDefault(Optional.of(id), List.of())))
                 .toList();
         List<OutboxRow> main = parts.getOrDefault(Optional.empty(), List.of());
+        backlog.onRead(main, truncated || isFull(main));
         // A long lane must lose rows faster than the main queue refills it, or every row of a backlog would pass
         // through it.
         int deferred = readToEnd.size() < readLanes.size() && isFull(main) ? main.size() / 2 : 0;

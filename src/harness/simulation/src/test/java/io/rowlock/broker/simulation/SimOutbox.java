@@ -30,6 +30,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -313,6 +314,22 @@ public final class SimOutbox {
             }
 
             @Override
+            public CompletionStage<List<OutboxRow>> readOthers(Set<String> topics, int rowsMax, int bytesMax) {
+                return call(
+                        () -> {
+                            List<OutboxRow> found = new ArrayList<>();
+                            readRows(
+                                    row -> row.lane() == null && !topics.contains(row.topic()),
+                                    rowsMax,
+                                    bytesMax,
+                                    found);
+                            world.events.count("outbox rows that passed a backlog", found.size());
+                            return found;
+                        },
+                        List::stream);
+            }
+
+            @Override
             public CompletionStage<Boolean> write(long token, Duration duration, OutboxChanges changes) {
                 return call(() -> apply(token, duration, changes));
             }
@@ -427,10 +444,14 @@ public final class SimOutbox {
     }
 
     private void readLane(@Nullable PartitionId lane, int rowsMax, int bytesMax, List<OutboxRow> found) {
+        readRows(row -> Objects.equals(row.lane(), lane), rowsMax, bytesMax, found);
+    }
+
+    private void readRows(Predicate<OutboxRow> wanted, int rowsMax, int bytesMax, List<OutboxRow> found) {
         int count = 0;
         long bytes = 0;
         for (OutboxRow row : rows.values()) {
-            if (Objects.equals(row.lane(), lane) && count < rowsMax && bytes < bytesMax) {
+            if (wanted.test(row) && count < rowsMax && bytes < bytesMax) {
                 found.add(row);
                 count++;
                 bytes += row.size();

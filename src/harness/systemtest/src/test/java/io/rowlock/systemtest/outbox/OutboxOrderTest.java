@@ -14,7 +14,9 @@ import io.rowlock.systemtest.process.PostgresAccess;
 import io.rowlock.systemtest.process.PostgresServer;
 import io.rowlock.systemtest.process.TestServers;
 import io.rowlock.testkit.tier.SafetyTier;
+import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -88,6 +90,39 @@ class OutboxOrderTest {
                 .isEqualTo(IntStream.rangeClosed(1, 7_000)
                         .mapToObj(Integer::toString)
                         .toList());
+    }
+
+    /** The early row commits after the search for other topics has passed its id. */
+    @Test
+    void otherTopicsPassABacklogInTheirOwnOrder() throws SQLException {
+        OutboxDatabase database = OutboxDatabase.create(postgres.access(), "flood");
+        for (String topic : List.of("flood", "trickle")) {
+            broker.createTopic(topic, 1);
+            allow(database, AclOperation.WRITE, topic);
+        }
+        database.own(
+                "CREATE FUNCTION public.keep() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RETURN NULL; END'",
+                // The relay then sends the head of the queue for ever.
+                "CREATE TRIGGER endless BEFORE DELETE ON rowlock.outbox FOR EACH ROW WHEN (OLD.topic = 'flood') EXECUTE FUNCTION public.keep()",
+                "CREATE FUNCTION public.rest() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN PERFORM pg_sleep(0.05); RETURN NULL; END'",
+                "CREATE TRIGGER slow AFTER DELETE ON rowlock.outbox_batch FOR EACH ROW EXECUTE FUNCTION public.rest()");
+        String waiting = "SELECT count(*) FROM rowlock.outbox WHERE topic = 'trickle'";
+        database.run(numbers("flood", 1, 6_000));
+        try (Connection late = database.application().connect();
+                Statement statement = late.createStatement()) {
+            late.setAutoCommit(false);
+            statement.execute(produce("trickle", "k", "early"));
+            database.run(numbers("flood", 6_001, 7_000), produce("trickle", "k", "first"));
+            database.attachTo(broker, "flood");
+            database.await(waiting, "0");
+            statement.execute(produce("trickle", "k", "last"));
+            late.commit();
+        }
+
+        database.await(waiting, "0");
+        database.own("DROP TRIGGER endless ON rowlock.outbox");
+        assertThat(values("trickle", 1)).containsExactly("first", "early", "last");
+        awaitRelayed(database);
     }
 
     @Test

@@ -85,6 +85,12 @@ public interface OutboxSource {
     CompletionStage<List<OutboxRow>> read(List<PartitionId> lanes, int rowsMax, int bytesMax);
 
     /**
+     * Returns the first rows of the main queue that have none of these topics, in id order and with the limits of {@link #read}. The
+     * source may end its search early, and continue at the next call. Call it only after a read.
+     */
+    CompletionStage<List<OutboxRow>> readOthers(Set<String> topics, int rowsMax, int bytesMax);
+
+    /**
      * Applies the changes, renews the lease and increments the token. New batches are durable when it completes.
      *
      * @return false, with nothing changed, if the token differs or the database may have lost data since the claim

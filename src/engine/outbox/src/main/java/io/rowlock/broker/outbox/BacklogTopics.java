@@ -1,0 +1,56 @@
+package io.rowlock.broker.outbox;
+
+import io.rowlock.broker.outbox.source.OutboxRow;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * Finds the topics whose rows fill the reads of the main queue. While there are any, every second round reads only the rows of the other
+ * topics, which would otherwise wait for the whole backlog. Confined to the relay's thread.
+ */
+final class BacklogTopics {
+
+    /** A topic has a backlog once its rows have filled this many reads. */
+    static final int READS = 3;
+
+    /** Bounds the memory and the size of a query. The rows of further topics keep their place. */
+    private static final int TOPICS_MAX = 1_000;
+
+    private final Map<String, Double> filledReads = new TreeMap<>();
+    private boolean hasReadOthers;
+
+    /** The topics that the next round leaves out. If there are none, it reads the head of the queue. */
+    Set<String> nextLeftOut() {
+        Set<String> topics = new TreeSet<>();
+        if (!hasReadOthers) {
+            filledReads.forEach((topic, reads) -> {
+                if (reads >= READS) {
+                    topics.add(topic);
+                }
+            });
+        }
+        hasReadOthers = !topics.isEmpty();
+        return topics;
+    }
+
+    /** Call it with the main queue's rows of each read. */
+    void onRead(List<OutboxRow> rows, boolean isFull) {
+        if (isFull) {
+            rows.stream()
+                    .collect(Collectors.groupingBy(OutboxRow::topic, TreeMap::new, Collectors.counting()))
+                    .forEach((topic, count) -> add(topic, (double) count / rows.size()));
+        } else if (!hasReadOthers) {
+            filledReads.clear();
+        }
+    }
+
+    private void add(String topic, double share) {
+        if (filledReads.size() < TOPICS_MAX || filledReads.containsKey(topic)) {
+            filledReads.merge(topic, share, Double::sum);
+        }
+    }
+}
