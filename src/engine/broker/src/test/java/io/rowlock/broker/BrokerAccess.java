@@ -2,8 +2,10 @@ package io.rowlock.broker;
 
 import io.rowlock.broker.alert.AlertKind;
 import io.rowlock.broker.api.ApiTable;
+import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.outbox.leader.SinkReadService;
 import io.rowlock.broker.partition.Partition;
+import io.rowlock.broker.peer.PeerRequests;
 import io.rowlock.protocol.message.SinkReadRequest;
 import io.rowlock.protocol.message.SinkReadResponse;
 import java.util.ArrayList;
@@ -38,7 +40,7 @@ public final class BrokerAccess {
 
     /** Serves the request on the calling thread. */
     public static SinkReadResponse readAsSink(Broker broker, SinkReadRequest request) {
-        return new SinkReadService(broker.partitions(), Runnable::run)
+        return new SinkReadService(broker.partitions(), Runnable::run, new PeerRequests(0, () -> MetadataImage.EMPTY))
                 .handle(request)
                 .toCompletableFuture()
                 .join();

@@ -11,6 +11,8 @@ import io.rowlock.broker.outbox.leader.OutboxAppendService;
 import io.rowlock.broker.outbox.leader.SinkReadService;
 import io.rowlock.broker.outbox.source.OutboxSource;
 import io.rowlock.protocol.ApiKey;
+import io.rowlock.protocol.message.SinkWakeUpRequest;
+import io.rowlock.protocol.message.SinkWakeUpResponse;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -32,7 +34,8 @@ public final class OutboxAssembly implements FeatureAssembly {
         node.peers()
                 .serve(
                         ApiKey.SINK_READ,
-                        new SinkReadService(node.partitions(), node.threads().readers()));
+                        new SinkReadService(node.partitions(), node.threads().readers(), node.peers()));
+        node.peers().serve(ApiKey.SINK_WAKE_UP, this::wakeSinks);
         this.environment = new RelayEnvironment(
                 node.id(),
                 node::image,
@@ -49,6 +52,11 @@ public final class OutboxAssembly implements FeatureAssembly {
                 node.random(),
                 node.ports().schemas(),
                 losses -> node.access().updateEntries(entries -> Loss.report(entries, losses)));
+    }
+
+    private CompletionStage<SinkWakeUpResponse> wakeSinks(SinkWakeUpRequest request) {
+        relays.values().forEach(relay -> relay.wakeSinks(request.topicId()));
+        return CompletableFuture.completedFuture(new SinkWakeUpResponse());
     }
 
     /** A row is parked only if it is invalid with the latest metadata and the latest schemas. */

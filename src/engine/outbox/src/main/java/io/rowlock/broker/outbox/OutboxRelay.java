@@ -20,6 +20,7 @@ import io.rowlock.ports.async.Stages;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -100,6 +101,11 @@ public final class OutboxRelay {
             });
         }
         thread.execute(this::step);
+    }
+
+    /** Reports that a topic has further committed records. */
+    public void wakeSinks(UUID topicId) {
+        sinks.wakeUp(topicId);
     }
 
     /** Releases the lease after the current round. Never fails, but takes as long as the source does. */

@@ -11,6 +11,7 @@ import io.rowlock.broker.partition.PartitionView;
 import io.rowlock.broker.partition.ReplicaManager;
 import io.rowlock.broker.partition.remote.PartitionRead;
 import io.rowlock.broker.partition.storage.LogSnapshot;
+import io.rowlock.broker.peer.PeerRequests;
 import io.rowlock.broker.peer.PeerService;
 import io.rowlock.log.ReadResult;
 import io.rowlock.log.epoch.LeaderEpochs;
@@ -36,8 +37,10 @@ public final class SinkReadService implements PeerService<SinkReadRequest, SinkR
 
     private final ReplicaManager partitions;
     private final Executor readers;
+    private final SinkWakeUps wakeUps;
 
-    public SinkReadService(ReplicaManager partitions, Executor readers) {
+    public SinkReadService(ReplicaManager partitions, Executor readers, PeerRequests peers) {
+        this.wakeUps = new SinkWakeUps(peers);
         this.partitions = partitions;
         this.readers = readers;
     }
@@ -56,6 +59,14 @@ public final class SinkReadService implements PeerService<SinkReadRequest, SinkR
             SinkResult result = partition == null
                     ? failed(located.error())
                     : read(partition, wanted, request.maxBytes() - taken, taken == 0);
+            if (partition != null && result.errorCode() == ErrorCode.NONE.code() && request.wakeUpNodeId() >= 0) {
+                wakeUps.add(
+                        partition,
+                        request.topicId(),
+                        request.wakeUpNodeId(),
+                        wanted.currentLeaderEpoch(),
+                        result.lastStableOffset());
+            }
             taken += result.batches().length;
             results.add(result);
         }

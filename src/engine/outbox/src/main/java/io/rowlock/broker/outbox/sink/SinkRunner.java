@@ -8,12 +8,14 @@ import io.rowlock.broker.outbox.RelayEnvironment;
 import io.rowlock.broker.outbox.source.OutboxSource;
 import io.rowlock.broker.outbox.source.Sink;
 import io.rowlock.broker.outbox.source.SinkStore;
+import io.rowlock.ports.Scheduler;
 import io.rowlock.ports.async.OutageLogger;
 import io.rowlock.ports.async.Stages;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -21,6 +23,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Serves the sinks of one source, while this node relays its outbox. That only saves work: a sink's token lets any number of nodes try.
@@ -30,6 +33,10 @@ public final class SinkRunner {
     private static final System.Logger LOG = System.getLogger(SinkRunner.class.getName());
 
     private static final Duration LOAD_INTERVAL = Duration.ofSeconds(1);
+
+    /** While workers empty a full inbox between two loads, the interval shrinks to this. */
+    private static final Duration LOAD_INTERVAL_MIN = Duration.ofMillis(125);
+
     private static final Duration POLL_INTERVAL_MIN = Duration.ofMillis(20);
     private static final Duration POLL_INTERVAL_MAX = Duration.ofMillis(250);
 
@@ -50,6 +57,9 @@ public final class SinkRunner {
     private final LongAdder parkedRecords = new LongAdder();
     private final AtomicBoolean active = new AtomicBoolean();
 
+    /** Whether a wake-up has arrived since the last round began. */
+    private final AtomicBoolean woken = new AtomicBoolean();
+
     private volatile long problems;
 
     /** Only the thread changes it. */
@@ -57,9 +67,13 @@ public final class SinkRunner {
 
     // Confined to the thread.
     private boolean running;
+    private long loadIntervalNanos = LOAD_INTERVAL.toNanos();
     private long loadDueNanos;
     private long reconnectedNanos;
     private long busyNanos;
+
+    /** The current pause, if a wake-up may end it. */
+    private Scheduler.@Nullable Timer idlePause;
 
     /** @param thread runs one task at a time, and serves only this runner, because the store may block it */
     public SinkRunner(String name, SinkStore store, RelayEnvironment environment, Executor thread) {
@@ -95,6 +109,8 @@ public final class SinkRunner {
     }
 
     private void step() {
+        idlePause = null;
+        woken.set(false);
         if (!active.get()) {
             running = false;
             sessions.clear();
@@ -116,17 +132,33 @@ public final class SinkRunner {
                                 (idle ? idleOutage : outage).failed(failure);
                                 problems = Math.max(1, sessions.size());
                             }
-                            if (failure == null && pause.isZero()) {
-                                step();
-                            } else {
-                                environment
-                                        .scheduler()
-                                        .schedule(
-                                                failure == null ? pause : LOAD_INTERVAL,
-                                                () -> thread.execute(this::step));
-                            }
+                            pause(failure == null ? pause : LOAD_INTERVAL, failure == null);
                         },
                         thread);
+    }
+
+    /** After a round with records, the next one keeps its distance, so that a steady flow is stored in few writes. */
+    private void pause(Duration pause, boolean hasSucceeded) {
+        boolean isIdle = hasSucceeded && now() + pause.toNanos() - busyNanos > POLL_INTERVAL_MIN.toNanos() * 3 / 2;
+        if (pause.isZero() || (isIdle && woken.get())) {
+            step();
+            return;
+        }
+        Scheduler.Timer timer = environment.scheduler().schedule(pause, () -> thread.execute(this::step));
+        idlePause = isIdle ? timer : null;
+    }
+
+    /** Ends an idle pause if a sink reads this topic. */
+    public void wakeUp(UUID topicId) {
+        if (active.get()
+                && sessions.values().stream().anyMatch(session -> session.reads(topicId))
+                && !woken.getAndSet(true)) {
+            thread.execute(() -> {
+                if (idlePause != null && idlePause.cancel()) {
+                    step();
+                }
+            });
+        }
     }
 
     /** Gives each sink one turn, and returns the pause after that. */
@@ -159,13 +191,18 @@ public final class SinkRunner {
     }
 
     private void update(List<Sink> sinks) {
-        loadDueNanos = now() + LOAD_INTERVAL.toNanos();
         sessions.keySet().retainAll(sinks.stream().map(Sink::id).collect(Collectors.toSet()));
+        boolean hasRunLow = false;
         for (Sink sink : sinks) {
-            sessions.computeIfAbsent(
-                            sink.id(), id -> new SinkSession(name, sink, store, environment, thread, parkedRecords))
-                    .reload(sink);
+            SinkSession session = sessions.computeIfAbsent(
+                    sink.id(), id -> new SinkSession(name, sink, store, environment, thread, parkedRecords));
+            hasRunLow |= session.hasRunLow(sink);
+            session.reload(sink);
         }
+        loadIntervalNanos = hasRunLow
+                ? Math.max(LOAD_INTERVAL_MIN.toNanos(), loadIntervalNanos / 2)
+                : Math.min(LOAD_INTERVAL.toNanos(), loadIntervalNanos + loadIntervalNanos / 4);
+        loadDueNanos = now() + loadIntervalNanos;
     }
 
     /** See {@link OutboxSource#poll(int, int, Map)}. */

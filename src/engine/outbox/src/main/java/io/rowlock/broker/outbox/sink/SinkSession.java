@@ -23,6 +23,7 @@ import io.rowlock.protocol.acl.ResourceType;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.OptionalLong;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -66,9 +67,12 @@ final class SinkSession {
     private int recordsMax = SinkPlan.RECORDS_MAX;
 
     /** What an inbox may still receive. Counting its rows is expensive, so only a load notices what workers have taken. */
-    private long recordRoom;
+    private long recordRoom = InboxStatus.RECORDS_MAX;
 
-    private long byteRoom;
+    private long byteRoom = InboxStatus.BYTES_MAX;
+
+    /** Whether the last turn found nothing. A busy sink polls often enough without wake-ups. */
+    private boolean isIdle = true;
 
     private boolean mayHaveRetries;
     private long confirmedNanos;
@@ -91,6 +95,19 @@ final class SinkSession {
         this.confirmedNanos = environment.clock().monotonicNanos();
         this.parkedRecords = parkedRecords;
         this.reader = new TopicReader(environment, thread);
+    }
+
+    /** Whether this inbox was full, and its workers have emptied most of it before this load. */
+    boolean hasRunLow(Sink stored) {
+        return !hasRoom()
+                && stored.inbox().records() < InboxStatus.RECORDS_MAX / 2
+                && stored.inbox().bytes() < InboxStatus.BYTES_MAX / 2;
+    }
+
+    /** Any thread. */
+    boolean reads(UUID topicId) {
+        TopicInfo topic = environment.image().get().topic(topicId);
+        return topic != null && topic.name().equals(sink.topic());
     }
 
     void reload(Sink stored) {
@@ -148,6 +165,7 @@ final class SinkSession {
                 .handleAsync(
                         (turn, failure) -> {
                             awaitsReload |= failure != null;
+                            isIdle = turn == Turn.IDLE;
                             setProblem(failure == null ? reader.problem() : OutageLogger.reason(failure));
                             return failure == null ? turn : Turn.IDLE;
                         },
@@ -231,7 +249,7 @@ final class SinkSession {
 
     private CompletionStage<Turn> copy(TopicInfo topic) {
         long began = environment.clock().monotonicNanos();
-        return reader.read(topic, newPlan(topic).start())
+        return reader.read(topic, newPlan(topic).start(), isIdle)
                 .thenComposeAsync(
                         results -> plan(
                                 topic,

@@ -61,8 +61,13 @@ final class TopicReader {
         this.timeout = new GrowingTimeout(environment.clock());
     }
 
-    /** Returns the results of the readable partitions, by index and in the order in which they have their turn. */
-    CompletionStage<Map<Integer, SinkResult>> read(TopicInfo topic, Map<Integer, Sink.Position> positions) {
+    /**
+     * Returns the results of the readable partitions, by index and in the order in which they have their turn.
+     *
+     * @param wantsWakeUp whether the leaders report their next records to this node
+     */
+    CompletionStage<Map<Integer, SinkResult>> read(
+            TopicInfo topic, Map<Integer, Sink.Position> positions, boolean wantsWakeUp) {
         order.removeIf(index -> index >= topic.partitions().size());
         topic.partitions().forEach(partition -> order.add(partition.index()));
         Map<Integer, List<SinkPartition>> byLeader = new TreeMap<>();
@@ -87,6 +92,7 @@ final class TopicReader {
                 SinkReadRequest request = new SinkReadRequest()
                         .setTopicId(topic.id())
                         .setMaxBytes(maxBytes)
+                        .setWakeUpNodeId(wantsWakeUp ? environment.nodeId() : -1)
                         .setPartitions(led);
                 Read read = new Read(request, send(leader, request).toCompletableFuture());
                 reads.put(leader, read);
