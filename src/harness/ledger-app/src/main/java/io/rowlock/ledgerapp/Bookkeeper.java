@@ -12,7 +12,7 @@ import org.eclipse.microprofile.reactive.messaging.Outgoing;
 public class Bookkeeper {
 
     /** Prolongs each transaction, so that faults often strike an open one. */
-    private static final long WORK_MILLIS = 5;
+    private static final long WORK_MILLIS = Long.getLong("ledger.work-ms", 5);
 
     private final boolean debits;
 

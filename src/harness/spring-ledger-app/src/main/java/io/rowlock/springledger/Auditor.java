@@ -23,6 +23,7 @@ public class Auditor {
             topics = "${ledger.input}",
             groupId = "${ledger.side}-audit",
             concurrency = "2",
+            autoStartup = "${ledger.audits:true}",
             properties = {"rowlock.inbox=${ledger.inbox}", "rowlock.inbox.backoff.ms=200"})
     @Transactional
     public void note(String transfer) {

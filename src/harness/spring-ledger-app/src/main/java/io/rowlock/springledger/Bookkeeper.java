@@ -12,7 +12,7 @@ import org.springframework.transaction.annotation.Transactional;
 public class Bookkeeper {
 
     /** Prolongs each transaction, so that faults often strike an open one. */
-    private static final long WORK_MILLIS = 5;
+    private static final long WORK_MILLIS = Long.getLong("ledger.work-ms", 5);
 
     private final JdbcTemplate jdbc;
     private final OutboxTemplate<String, String> outbox;
@@ -31,7 +31,10 @@ public class Bookkeeper {
     }
 
     /** @param transfer its number, payer, payee and amount, separated by spaces */
-    @KafkaListener(topics = "${ledger.input}", groupId = "${ledger.side}")
+    @KafkaListener(
+            topics = "${ledger.input}",
+            groupId = "${ledger.side}",
+            properties = "rowlock.records-per-transaction=${ledger.records-per-transaction:64}")
     @Transactional
     public void book(String transfer) throws InterruptedException {
         String[] fields = transfer.split(" ", -1);

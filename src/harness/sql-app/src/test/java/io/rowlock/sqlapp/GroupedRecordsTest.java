@@ -107,6 +107,36 @@ class GroupedRecordsTest {
     }
 
     @Test
+    void anInboxGroupsDifferentKeysAndBlamesOnlyTheBadRecords() {
+        companion.send("grouped-inbox", "first", step("wait", "first"));
+        List<String> bad = List.of(step("unchecked", "bad"), step("marked", "bad"), step("too long", "bad"), "{");
+        for (int i = 0; i < 400; i++) {
+            companion.send("grouped-inbox", "key " + i % 100, step("", Integer.toString(i)));
+            if (i % 100 == 50) {
+                companion.send("grouped-inbox", "bad " + i, bad.get(i / 100));
+            }
+        }
+        Steps.GATES.computeIfAbsent("inbox", any -> new CountDownLatch(1)).countDown();
+
+        assertThat(results(bad.size())).containsExactlyInAnyOrderElementsOf(bad);
+        Wait.until("all records have committed", () -> rows("inbox").size() >= 401);
+        List<String> rows = rows("inbox");
+        assertThat(rows).containsExactlyInAnyOrderElementsOf(concat(List.of("first!"), texts(0, 400)));
+        IntStream.range(0, 300).forEach(i -> assertThat(rows).containsSubsequence(i + "!", (i + 100) + "!"));
+        assertThat(query("SELECT DISTINCT xmin::text FROM entry WHERE channel = 'inbox'"))
+                .hasSizeLessThan(401);
+    }
+
+    @Test
+    void aBatchsEmittedRecordsKeepTheirOrderAndOnlyTheBadOneIsLeftOut() {
+        List<String> bad = List.of(step("too large", "bad"));
+        sendBacklog("emitting", "emitting", concat(steps("", 0, 30), bad, steps("", 30, 50)));
+
+        assertThat(results(52)).isEqualTo(concat(List.of("first!"), texts(0, 30), bad, texts(30, 50)));
+        assertThat(rows("emitting")).isEqualTo(concat(List.of("first!"), texts(0, 50)));
+    }
+
+    @Test
     void aMethodMayChangeAndReuseItsArrays() {
         List<String> values = IntStream.range(0, 50).mapToObj("%03d"::formatted).toList();
         values.forEach(value -> companion.send("arrays", "key", value));

@@ -8,6 +8,7 @@ import jakarta.transaction.Transactional;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
@@ -55,6 +56,20 @@ class Steps {
     @Transactional
     void stalled(Step step) throws IOException, InterruptedException {
         run(step, "stalled");
+    }
+
+    @Incoming("grouped-inbox")
+    @Transactional
+    void fromInbox(Step step) throws IOException, InterruptedException {
+        run(step, "inbox");
+    }
+
+    @Incoming("emitting")
+    @Transactional
+    void emitting(List<Step> steps) throws IOException, InterruptedException {
+        for (Step step : steps) {
+            notes.send(Record.of("emitting", run(step, "emitting")));
+        }
     }
 
     /** Overwrites its payload, and returns the same array for each record. */

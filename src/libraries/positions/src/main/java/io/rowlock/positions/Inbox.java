@@ -1,9 +1,12 @@
 package io.rowlock.positions;
 
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.util.Collections;
+import java.util.HexFormat;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -108,11 +111,14 @@ public record Inbox(
                 });
     }
 
-    /** Reserves a due record. It needs a transaction of its own, whose commit is not durable. */
-    public CompletionStage<Optional<InboxRecord>> reserve(SqlSession session) {
-        return readCommitted(session)
-                .thenCompose(none -> session.query(InboxRecord.RESERVE, name()))
-                .thenApply(rows -> rows.stream().findFirst().map(InboxRecord::of));
+    /** The payload with which a node announces its records. */
+    String payload() {
+        try {
+            return HexFormat.of()
+                    .formatHex(MessageDigest.getInstance("SHA-256").digest(name().getBytes(StandardCharsets.UTF_8)));
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("Every JVM has SHA-256", e);
+        }
     }
 
     /** Returns the pause after a worker has found no record, given its previous pause. */

@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -26,12 +28,12 @@ public record InboxRecord(
         byte @Nullable [] value,
         List<Header> headers) {
 
-    /** This module has no JSON parser. The headers arrive as words of the form name:value in hex, or only the name for a null value. */
-    static final String RESERVE = """
+    /** A function's call completes it. This module has no JSON parser, so the headers arrive as words of the form name:value in hex, or only the name for a null value. */
+    static final String RESERVED = """
             SELECT id, partition, record_offset, record_millis, attempts, key, value, (
                 SELECT string_agg(concat_ws(':', encode(convert_to(h ->> 'key', 'UTF8'), 'hex'), encode(decode(h ->> 'base64', 'base64'), 'hex')), ' ')
                 FROM jsonb_array_elements(headers) AS h)
-            FROM rowlock.inbox_reserve(?)""";
+            FROM rowlock.""";
 
     private static final int CAUSES_MAX = 5;
     private static final int CAUSE_CHARS_MAX = 500;
@@ -62,6 +64,28 @@ public record InboxRecord(
     /** Deletes the record in the application's transaction. Returns false if another worker has taken or tried it, and the work must not run. */
     public CompletionStage<Boolean> take(SqlSession session) {
         return session.test("SELECT rowlock.inbox_take_reserved(?, ?, ?, ?)", id, partition, offset, attempts);
+    }
+
+    /** Like {@link #take}, for records that {@link InboxReservations} has kept. Fails unless it has deleted all of them. */
+    public static CompletionStage<Boolean> takeAll(SqlSession session, Inbox inbox, List<InboxRecord> records) {
+        return session.test(
+                        "SELECT rowlock.inbox_take_many(?, ?::text::bigint[], ?::text::integer[], ?::text::bigint[])",
+                        inbox.name(),
+                        array(records, InboxRecord::id),
+                        array(records, InboxRecord::partition),
+                        array(records, InboxRecord::offset))
+                .thenApply(areTaken -> Positions.allOrNone(List.of(true, areTaken)));
+    }
+
+    static CompletionStage<Boolean> releaseAll(SqlSession session, List<InboxRecord> records) {
+        return Inbox.readCommitted(session)
+                .thenCompose(none -> session.test(
+                        "SELECT bool_and(rowlock.inbox_release(id)) FROM unnest(?::text::bigint[]) AS id",
+                        array(records, InboxRecord::id)));
+    }
+
+    private static String array(List<InboxRecord> records, Function<InboxRecord, Number> field) {
+        return records.stream().map(field).map(String::valueOf).collect(Collectors.joining(",", "{", "}"));
     }
 
     /** Counts a failed attempt, and returns the result of {@code rowlock.retry}. The stored error starts with the innermost cause. */

@@ -44,6 +44,18 @@ public final class JdbcSession implements SqlSession {
         }
     }
 
+    @Override
+    public CompletionStage<Boolean> requireNotAborted() {
+        try {
+            PgDriver driver = PgDriver.of(connection);
+            return driver != null && driver.isInValidTransaction(connection)
+                    ? CompletableFuture.completedFuture(true)
+                    : SqlSession.super.requireNotAborted();
+        } catch (SQLException e) {
+            return CompletableFuture.failedFuture(e);
+        }
+    }
+
     private static List<Object[]> rows(PreparedStatement statement) throws SQLException {
         try (ResultSet result = statement.getResultSet()) {
             List<Object[]> rows = new ArrayList<>();

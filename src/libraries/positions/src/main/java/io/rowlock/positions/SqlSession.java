@@ -21,6 +21,11 @@ public interface SqlSession {
         return query(sql, parameters).thenApply(rows -> (Boolean) rows.get(0)[0]);
     }
 
+    /** Fails after a statement of the transaction has failed. PostgreSQL would turn the commit into a rollback, and report no error. */
+    default CompletionStage<Boolean> requireNotAborted() {
+        return test("SELECT true");
+    }
+
     /** Runs a step for each item in turn, until one fails. */
     static <T> CompletionStage<?> forEach(Iterable<T> items, Function<T, CompletionStage<?>> step) {
         CompletionStage<?> last = CompletableFuture.completedFuture(true);

@@ -40,6 +40,10 @@ BEGIN
         coalesce(octet_length(k), 0) + coalesce(octet_length(v), 0) + coalesce(octet_length(h), 0), hash, k, v, h::jsonb,
         message || '. Apply it from the topic yourself, and then discard it'
     FROM linked;
+    IF FOUND THEN
+        -- Any role may listen, so the payload does not spell the name out.
+        PERFORM pg_notify('rowlock_inbox', encode(sha256(convert_to(name, 'UTF8')), 'hex')) FROM rowlock.inbox WHERE sink_id = advanced.id;
+    END IF;
     PERFORM rowlock.sink_park(advanced.id, parked, '{}');
     RETURN 0;
 END
@@ -121,7 +125,7 @@ BEGIN
 END
 $$;
 
--- A node calls it every second, and fills the room that records and bytes leave. Neither counts what is set aside. A key stays
+-- A node calls it at least every second, and fills the room that records and bytes leave. Neither counts what is set aside. A key stays
 -- aside until it has worked those records off, or its new ones would fill the inbox meanwhile.
 CREATE OR REPLACE FUNCTION rowlock.inbox_status(
     wanted_id bigint, OUT records bigint, OUT bytes bigint, OUT overdue_ms bigint,

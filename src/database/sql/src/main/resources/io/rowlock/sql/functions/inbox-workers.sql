@@ -171,6 +171,57 @@ BEGIN
 END
 $$;
 
+-- Like inbox_reserve, followed by further small records that no worker has reserved before. The worker may never reach those, so their
+-- expiry counts no attempt. If one of them has caused a crash, it comes first in a later call.
+CREATE OR REPLACE FUNCTION rowlock.inbox_reserve_many(name text, records_max integer) RETURNS SETOF rowlock.inbox_record
+LANGUAGE plpgsql ROWS 10 SECURITY DEFINER SET search_path = pg_catalog, pg_temp SET enable_seqscan = off SET enable_bitmapscan = off SET jit = off
+SET plan_cache_mode = force_generic_plan SET DateStyle = ISO AS $$
+DECLARE
+    head rowlock.inbox_record;
+    place timestamptz;
+    began timestamptz := clock_timestamp();
+BEGIN
+    SELECT * INTO head FROM rowlock.inbox_reserve(name);
+    IF NOT FOUND THEN
+        RETURN;
+    END IF;
+    RETURN NEXT head;
+    IF records_max > 1 AND head.attempts = 0 AND head.size <= 32768 THEN
+        -- See inbox_next.
+        place := (nullif(current_setting('rowlock.inbox_' || head.sink_id::text, true), '')::timestamptz[])[1];
+        RETURN QUERY UPDATE rowlock.inbox_record SET due = began + interval '10 s', is_reserved = true, reserved_on = '-infinity'
+        WHERE id = ANY (ARRAY(
+            SELECT id FROM rowlock.inbox_record AS r
+            WHERE sink_id = head.sink_id AND due BETWEEN place AND began AND (xmax = '0' OR xmax = xmin)
+                AND reserved_on IS NULL AND NOT is_reserved AND attempts = 0 AND size <= 32768
+                AND (after_id IS NULL OR (SELECT true FROM rowlock.inbox_record WHERE id = r.after_id) IS NULL)
+            ORDER BY due LIMIT least(records_max, 1000) - 1 FOR UPDATE SKIP LOCKED))
+        RETURNING *;
+    END IF;
+END
+$$;
+
+-- Like inbox_take_reserved, for records without an attempt. After false, the caller must roll back. It may wait for a node's write,
+-- which the short lock timeout of a transaction with several records must not end.
+CREATE OR REPLACE FUNCTION rowlock.inbox_take_many(name text, ids bigint[], partitions integer[], record_offsets bigint[]) RETURNS boolean
+LANGUAGE plpgsql SECURITY DEFINER SET search_path = pg_catalog, pg_temp SET enable_seqscan = off SET enable_bitmapscan = off SET jit = off
+SET enable_hashjoin = off SET enable_mergejoin = off SET plan_cache_mode = force_generic_plan SET lock_timeout = '10s' AS $$
+DECLARE
+    wanted_id bigint := (rowlock.inbox_find(name, false)).sink_id;
+    successors bigint[];
+BEGIN
+    WITH taken AS (
+        DELETE FROM rowlock.inbox_record AS r
+        WHERE r.id = ANY (ids) AND (r.sink_id = wanted_id AND r.is_reserved AND r.attempts = 0
+            AND (r.partition, r.record_offset) = (partitions[array_position(ids, r.id)], record_offsets[array_position(ids, r.id)])) IS TRUE
+        RETURNING r.next_id)
+    SELECT array_agg(next_id) INTO successors FROM taken;
+    -- A statement of its own also sees a successor that a node has committed while the deletion waited.
+    UPDATE rowlock.inbox_record SET due = CASE WHEN last_error IS NULL THEN clock_timestamp() ELSE 'infinity' END WHERE id = ANY (successors);
+    RETURN coalesce(cardinality(successors), 0) = cardinality(ids);
+END
+$$;
+
 -- False if another worker has taken the record, or has reported a failure. A database that has lost commits can give its id to another record.
 CREATE OR REPLACE FUNCTION rowlock.inbox_take_reserved(id bigint, partition integer, record_offset bigint, attempts integer) RETURNS boolean
 LANGUAGE plpgsql SECURITY DEFINER SET search_path = pg_catalog, pg_temp SET plan_cache_mode = force_generic_plan AS $$

@@ -46,12 +46,14 @@ class MicroProfileServersTest {
     private static final String DEAD_ORDERS = "dead-letter-topic-orders";
     private static final String DEAD_PAYMENTS = "dead-letter-topic-payments";
     private static final String DEAD_JOBS = "dead-letter-topic-jobs";
-    private static final String SQL_CHANNELS = """
+    static final String SQL_CHANNELS = """
         mp.messaging.connector.rowlock.datasource=jdbc/shop
         mp.messaging.incoming.payments.connector=rowlock
         mp.messaging.incoming.payments.group.id=payments
         mp.messaging.incoming.payments.exactly-once=true
         mp.messaging.incoming.payments.failure-strategy=dead-letter-queue
+        mp.messaging.incoming.payments.records-per-transaction=64
+        mp.messaging.incoming.jobs.records-per-transaction=64
         mp.messaging.incoming.jobs.connector=rowlock
         mp.messaging.incoming.jobs.group.id=jobs
         mp.messaging.incoming.jobs.inbox=true
@@ -157,8 +159,9 @@ class MicroProfileServersTest {
         send("orders", ids(0, 100).stream().map(MicroProfileServersTest::order).toList());
         send("orders", BAD_ORDERS);
         send("notes", List.of("first", "second"));
+        send("payments", ids(0, 50));
         send("payments", List.of("bad"));
-        send("payments", ids(0, 100));
+        send("payments", ids(50, 100));
         send("jobs", List.of("bad"));
         send("jobs", ids(0, 20));
         // The first run cannot write receipts, so it must not commit their orders.
@@ -231,6 +234,9 @@ class MicroProfileServersTest {
         shop.await("SELECT count(DISTINCT id) FROM job", "40");
         assertThat(shop.query("SELECT id FROM job")).containsExactlyInAnyOrderElementsOf(ids(0, 40));
         assertThat(shop.query("SELECT id FROM payment")).containsExactlyInAnyOrderElementsOf(ids(0, 200));
+        assertThat(shop.query("SELECT DISTINCT xmin::text FROM payment"))
+                .as("transactions")
+                .hasSizeLessThan(200);
         assertThat(shop.query("SELECT next_offset FROM rowlock.stored_position('payments', 'payments', 0)"))
                 .containsExactly("201");
     }

@@ -481,8 +481,8 @@ import org.eclipse.microprofile.reactive.messaging.spi.Connector;
         direction = INCOMING,
         defaultValue = "1",
         description =
-                "With `exactly-once`, how many waiting records of a partition may share one transaction, up to 1000. "
-                        + "The method is still called for each, and a record never waits for others. Needs Quarkus")
+                "With `exactly-once` or `inbox`, how many waiting records may share one transaction, up to 1000. "
+                        + "The method is still called for each, and a record never waits for others")
 @ConnectorAttribute(
         name = "failure-strategy",
         type = "string",

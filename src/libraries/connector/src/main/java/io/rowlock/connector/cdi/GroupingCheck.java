@@ -7,12 +7,14 @@ import io.smallrye.reactive.messaging.PublisherDecorator;
 import io.smallrye.reactive.messaging.SubscriberDecorator;
 import jakarta.enterprise.inject.Any;
 import jakarta.enterprise.inject.Default;
+import jakarta.enterprise.inject.spi.Bean;
 import jakarta.enterprise.inject.spi.BeanManager;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Rejects {@code records-per-transaction} if the application has a bean that would see only the first record of each transaction. */
-final class GroupingCheck {
+public final class GroupingCheck {
 
     private static final Pattern FRAMEWORKS =
             Pattern.compile("(io\\.(quarkus|smallrye|rowlock\\.(connector|microprofile|quarkus))|org\\.wildfly)\\..*");
@@ -20,13 +22,20 @@ final class GroupingCheck {
     private GroupingCheck() {}
 
     static void check(String channel, BeanManager beans) {
-        Stream.of(
-                        beans.getBeans(MessageConverter.class, Any.Literal.INSTANCE),
-                        beans.getBeans(PublisherDecorator.class, Any.Literal.INSTANCE),
-                        beans.getBeans(SubscriberDecorator.class, Any.Literal.INSTANCE),
-                        beans.getBeans(IncomingInterceptor.class, Default.Literal.INSTANCE),
-                        beans.getBeans(IncomingInterceptor.class, Identifier.Literal.of(channel)))
-                .flatMap(found -> found.stream().map(bean -> bean.getBeanClass().getName()))
+        reject(
+                channel,
+                Stream.of(
+                                beans.getBeans(MessageConverter.class, Any.Literal.INSTANCE),
+                                beans.getBeans(PublisherDecorator.class, Any.Literal.INSTANCE),
+                                beans.getBeans(SubscriberDecorator.class, Any.Literal.INSTANCE),
+                                beans.getBeans(IncomingInterceptor.class, Default.Literal.INSTANCE),
+                                beans.getBeans(IncomingInterceptor.class, Identifier.Literal.of(channel)))
+                        .flatMap(Set::stream));
+    }
+
+    /** @throws IllegalArgumentException if one of these beans is the application's own */
+    public static void reject(String channel, Stream<Bean<?>> beans) {
+        beans.map(bean -> bean.getBeanClass().getName())
                 .filter(name -> !FRAMEWORKS.matcher(name).matches())
                 .findFirst()
                 .ifPresent(name -> {

@@ -30,6 +30,7 @@ import io.rowlock.connector.outgoing.OutboxInterceptor;
 import io.rowlock.connector.outgoing.OutgoingChannel;
 import io.rowlock.connector.queue.QueueChannel;
 import io.rowlock.connector.sql.ExactlyOnce;
+import io.rowlock.connector.sql.JdbcDatabase;
 import io.rowlock.connector.sql.OutboxDatabases;
 import io.rowlock.connector.sql.ReactiveDatabase;
 import io.rowlock.connector.sql.SqlIntents;
@@ -38,6 +39,7 @@ import io.rowlock.connector.sql.SqlModes;
 import io.rowlock.connector.sql.SqlRuntime;
 import io.rowlock.connector.support.StrictStreams;
 import io.rowlock.connector.transaction.ChannelTransactions;
+import io.rowlock.positions.InboxWakeUps;
 import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
 import io.smallrye.reactive.messaging.annotations.ConnectorAttribute.Direction;
@@ -61,6 +63,8 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Flow;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -88,6 +92,10 @@ public class RowlockConnector implements InboundConnector, OutboundConnector, He
     private final Map<Direction, List<ResolvedConfig>> configs =
             Map.of(Direction.INCOMING, new CopyOnWriteArrayList<>(), Direction.OUTGOING, new CopyOnWriteArrayList<>());
     private final SqlMethods sqlMethods = new SqlMethods(MethodArguments::of);
+
+    /** By datasource. */
+    private final Map<Optional<String>, InboxWakeUps> inboxWakeUps = new ConcurrentHashMap<>();
+
     private final EarlyAcks earlyAcks = new EarlyAcks();
     private final SharedGroupCheck sharedGroups = new SharedGroupCheck();
     private final SqlIntents intents = new SqlIntents();
@@ -142,7 +150,16 @@ public class RowlockConnector implements InboundConnector, OutboundConnector, He
         Inbound channel;
         if (exactlyOnce != null && group.isInbox()) {
             channel = new InboxChannel(
-                    vertx(), settings, resolved.attributes(), telemetry(), beans, addsSmallRyeMetadata, exactlyOnce);
+                    vertx(),
+                    settings,
+                    resolved.attributes(),
+                    telemetry(),
+                    beans,
+                    addsSmallRyeMetadata,
+                    exactlyOnce,
+                    exactlyOnce.database() instanceof JdbcDatabase jdbc
+                            ? inboxWakeUps.computeIfAbsent(settings.getDatasource(), any -> jdbc.newInboxWakeUps())
+                            : null);
             GuaranteeLog.inbox(settings);
         } else {
             Receivers receivers = new Receivers(settings.getChannel(), new ChannelSignatures(beanManager));

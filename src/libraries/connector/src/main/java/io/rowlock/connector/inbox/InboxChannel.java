@@ -12,6 +12,7 @@ import io.rowlock.connector.observability.ChannelHealth;
 import io.rowlock.connector.observability.ChannelMetrics;
 import io.rowlock.connector.observability.ClientMeters;
 import io.rowlock.connector.serde.RecordDecoder;
+import io.rowlock.connector.serde.RecordDecoder.Decoded;
 import io.rowlock.connector.serde.SerdeWorker;
 import io.rowlock.connector.sql.Database;
 import io.rowlock.connector.sql.DatabaseWatch;
@@ -20,8 +21,11 @@ import io.rowlock.connector.support.ChannelContext;
 import io.rowlock.connector.support.Failures;
 import io.rowlock.connector.support.Timers;
 import io.rowlock.ports.SystemClock;
+import io.rowlock.positions.GroupLimit;
 import io.rowlock.positions.Inbox;
 import io.rowlock.positions.InboxRecord;
+import io.rowlock.positions.InboxReservations;
+import io.rowlock.positions.InboxWakeUps;
 import io.rowlock.positions.JvmExit;
 import io.rowlock.positions.Positions;
 import io.rowlock.positions.RelayWatch;
@@ -31,20 +35,26 @@ import io.smallrye.mutiny.Uni;
 import io.vertx.core.Vertx;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiFunction;
 import org.eclipse.microprofile.reactive.messaging.Message;
 import org.jspecify.annotations.Nullable;
 
-/** Runs one worker of a channel with {@code inbox=true}. It has one message in process, so its steps never overlap. */
+/** Runs one worker of a channel with {@code inbox=true}. It has one transaction in process, so its steps never overlap. */
 public final class InboxChannel implements Inbound {
 
     private static final System.Logger LOG = System.getLogger(InboxChannel.class.getName());
 
     private static final Duration SERDE_CLOSE_LIMIT = Duration.ofSeconds(1);
+    private static final Duration RELEASE_LIMIT = Duration.ofSeconds(1);
 
     /** Longer than a record needs to return after a failed take. */
     private static final Duration DISTRUST = Duration.ofSeconds(30);
@@ -58,6 +68,9 @@ public final class InboxChannel implements Inbound {
     private final Duration grace;
     private final InboxSetup setup;
     private final Database database;
+    private final @Nullable GroupLimit groupLimit;
+    private final InboxReservations reservations;
+    private final @Nullable InboxWakeUps wakeUps;
     private final SerdeWorker worker;
     private final RecordDecoder decoder;
     private final RowlockClient client;
@@ -81,7 +94,13 @@ public final class InboxChannel implements Inbound {
     private int failures;
     private long idleMillis;
 
-    /** @throws IllegalArgumentException if an attribute is invalid */
+    /** Lowered for one delivery, after a transaction with several records has failed. */
+    private volatile int groupSizeMax = Integer.MAX_VALUE;
+
+    /**
+     * @param wakeUps null without JDBC
+     * @throws IllegalArgumentException if an attribute is invalid
+     */
     public InboxChannel(
             Vertx vertx,
             ConnectorAttributesIncomingConfiguration config,
@@ -89,11 +108,22 @@ public final class InboxChannel implements Inbound {
             OpenTelemetry telemetry,
             ApplicationBeans beans,
             boolean addsSmallRyeMetadata,
-            ExactlyOnce exactlyOnce) {
+            ExactlyOnce exactlyOnce,
+            @Nullable InboxWakeUps wakeUps) {
+        this.wakeUps = wakeUps;
         name = config.getChannel();
         grace = Duration.ofMillis(config.getGracefulShutdown() ? config.getRevokeTimeout() : 0);
         setup = InboxSetup.of(config, attributes, exactlyOnce.failureStrategy());
         database = exactlyOnce.database();
+        groupLimit = exactlyOnce.groupLimit();
+        reservations = new InboxReservations(
+                setup.inbox(),
+                config.getRecordsPerTransaction(),
+                task -> {
+                    var unused = Timers.SCHEDULER.schedule(
+                            task, InboxReservations.HOLD_MAX.toMillis(), TimeUnit.MILLISECONDS);
+                },
+                work -> database.inOwnTransaction(work).subscribeAsCompletionStage());
         worker = new SerdeWorker(name);
         decoder = new RecordDecoder(config, attributes, beans::deserializationFailures, worker, beans.json(attributes));
         client = ClientConfigMapper.createClient(vertx, config, attributes, beans);
@@ -141,8 +171,11 @@ public final class InboxChannel implements Inbound {
                         failures = 0;
                         health.stall(null);
                     }
+                    if (found.isPresent() && idleMillis > 0 && wakeUps != null) {
+                        wakeUps.wakeAnother(setup.inbox());
+                    }
                     idleMillis = found.isEmpty() ? Inbox.idleMillis(idleMillis) : 0;
-                    return found.map(this::deliver).orElseGet(() -> pause(idleMillis));
+                    return found.map(this::deliver).orElseGet(this::awaitRecords);
                 })
                 .onFailure()
                 .recoverWithUni(this::recover)
@@ -155,33 +188,37 @@ public final class InboxChannel implements Inbound {
         }
         Uni<Void> released = lastClaim == null ? Uni.createFrom().voidItem() : lastClaim.releaseIfOwed();
         return isOpen
-                ? released.chain(() -> database.inOwnTransaction(setup.inbox()::reserve))
+                ? released.chain(this::nextRecord)
                 : setup.open(client.admin(), database)
                         .invoke(() -> isOpen = true)
                         .chain(this::reserve);
     }
 
+    private Uni<Optional<InboxRecord>> nextRecord() {
+        InboxRecord kept = reservations.next();
+        return kept != null
+                ? Uni.createFrom().item(Optional.of(kept))
+                : database.inOwnTransaction(reservations::reserve)
+                        .map(reserved -> Optional.ofNullable(reservations.add(reserved)));
+    }
+
     private Uni<Optional<Message<?>>> deliver(InboxRecord reserved) {
         InboxClaim claim = new InboxClaim(setup.inbox(), database, reserved);
         lastClaim = claim;
-        IncomingRecord record = claim.incoming();
+        Map<InboxClaim, IncomingRecord> records = new LinkedHashMap<>(Map.of(claim, claim.incoming()));
+        int size = groupLimit == null ? 1 : Math.min(groupLimit.records(), groupSizeMax);
+        groupSizeMax = Integer.MAX_VALUE;
+        List<InboxClaim> following = reservations.peek(size - 1).stream()
+                .map(each -> new InboxClaim(setup.inbox(), database, each))
+                .toList();
+        following.forEach(each -> records.put(each, each.incoming()));
+        AtomicReference<@Nullable InboxGroup> group = new AtomicReference<>();
         CompletableFuture<Void> processed = new CompletableFuture<>();
         long began = metrics.now();
         metrics.processingStarted();
         metrics.oldest(began);
         settled = processed
-                .handle((acked, nacked) -> {
-                    metrics.processingEnded(record.topic(), began, nacked);
-                    metrics.oldest(null);
-                    Uni<Void> stored = claim.settle(nacked, isClosed || JvmExit.hasBegun());
-
-                    // The attempt counts first. Otherwise this record would fail the channel again after each restart.
-                    return nacked == null || !Failures.hasError(nacked)
-                            ? stored
-                            : stored.onItemOrFailure()
-                                    .<Void>transformToUni(
-                                            (done, failure) -> Uni.createFrom().failure(nacked));
-                })
+                .handle((acked, nacked) -> settle(claim, group.get(), nacked, began))
                 .thenCompose(Uni::subscribeAsCompletionStage)
                 .whenComplete((done, failure) ->
                         distrustedUntilNanos = System.nanoTime() + (failure == null ? 0 : DISTRUST.toNanos()));
@@ -190,25 +227,67 @@ public final class InboxChannel implements Inbound {
             processed.complete(null);
             return Uni.createFrom().nothing();
         }
-        return decoder.decodeOnWorker(List.of(record))
-                .<Optional<Message<?>>>map(decoded -> Optional.of(factory.message(
-                        record,
-                        decoded.apply(record),
-                        null,
-                        List.of(claim),
-                        metadata -> {
-                            processed.complete(null);
-                            return CompletableFuture.completedFuture(null);
-                        },
-                        (reason, metadata) -> {
-                            processed.completeExceptionally(reason);
-                            return CompletableFuture.completedFuture(null);
-                        })))
+        return decoder.decodeOnWorker(List.copyOf(records.values()))
+                .<Optional<Message<?>>>map(decoded -> {
+                    BiFunction<InboxClaim, List<Object>, Message<?>> messages = (each, metadata) -> {
+                        IncomingRecord record = Objects.requireNonNull(records.get(each));
+                        return message(record, decoded.apply(record), metadata, processed);
+                    };
+                    if (groupLimit == null) {
+                        return Optional.of(messages.apply(claim, List.of(claim)));
+                    }
+                    InboxGroup joining = new InboxGroup(
+                            groupLimit, reservations, following, each -> messages.apply(each, List.of(each)));
+                    group.set(joining);
+                    return Optional.of(messages.apply(claim, List.of(claim, joining.metadata())));
+                })
                 .onFailure()
                 .recoverWithItem(unreadable -> {
                     processed.completeExceptionally(unreadable);
                     return Optional.empty();
                 });
+    }
+
+    private Message<?> message(
+            IncomingRecord record, Decoded decoded, List<Object> metadata, CompletableFuture<Void> processed) {
+        return factory.message(
+                record,
+                decoded,
+                null,
+                metadata,
+                any -> {
+                    processed.complete(null);
+                    return CompletableFuture.completedFuture(null);
+                },
+                (reason, any) -> {
+                    processed.completeExceptionally(reason);
+                    return CompletableFuture.completedFuture(null);
+                });
+    }
+
+    private Uni<Void> settle(InboxClaim claim, @Nullable InboxGroup group, @Nullable Throwable nacked, long began) {
+        String topic = setup.inbox().topic();
+        boolean isStopping = isClosed || JvmExit.hasBegun();
+        metrics.processingEnded(topic, began, nacked);
+        metrics.oldest(null);
+        if (group != null) {
+            for (int joined = group.end(); joined > 0; joined--) {
+                metrics.processingStarted();
+                metrics.processingEnded(topic, began, null);
+            }
+            if (group.hasFailed() && !isStopping) {
+                groupSizeMax = group.repeat(claim, nacked);
+                return Uni.createFrom().voidItem();
+            } else if (nacked == null) {
+                group.onSuccess();
+            }
+        }
+        Uni<Void> stored = claim.settle(nacked, isStopping);
+        // The attempt counts first. Otherwise this record would fail the channel again after each restart.
+        return nacked == null || !Failures.hasError(nacked)
+                ? stored
+                : stored.onItemOrFailure()
+                        .transformToUni((done, failure) -> Uni.createFrom().failure(nacked));
     }
 
     private Uni<Optional<Message<?>>> recover(Throwable failure) {
@@ -241,15 +320,24 @@ public final class InboxChannel implements Inbound {
         LOG.log(Level.ERROR, "Channel " + name + " failed and has stopped consuming", failure);
     }
 
+    private Uni<Optional<Message<?>>> awaitRecords() {
+        return pause(idleMillis, wakeUps == null || isClosed ? new CompletableFuture<>() : wakeUps.next(setup.inbox()));
+    }
+
     private Uni<Optional<Message<?>>> pause(long millis) {
+        return pause(millis, new CompletableFuture<>());
+    }
+
+    private Uni<Optional<Message<?>>> pause(long millis, CompletableFuture<Void> end) {
+        Future<?> timer = Timers.SCHEDULER.schedule(() -> end.complete(null), millis, TimeUnit.MILLISECONDS);
         return Uni.createFrom().emitter(resumed -> {
-            Runnable resume = () -> {
+            var unused = end.thenRun(() -> {
+                timer.cancel(false);
                 // The loop of a closed application accepts no tasks.
                 if (!isClosed) {
                     resumed.complete(Optional.empty());
                 }
-            };
-            var unused = Timers.SCHEDULER.schedule(resume, millis, TimeUnit.MILLISECONDS);
+            });
         });
     }
 
@@ -269,7 +357,12 @@ public final class InboxChannel implements Inbound {
                 .invoke(failure -> LOG.log(
                         Level.WARNING, "Channel {0} closes without the outcome of its last record: {1}", name, failure))
                 .onItemOrFailure()
-                .transformToUni((done, failure) -> worker.close(SERDE_CLOSE_LIMIT))
+                .transformToUni((done, failure) -> Uni.createFrom()
+                        .completionStage(reservations
+                                .releaseAll()
+                                .toCompletableFuture()
+                                .completeOnTimeout(false, RELEASE_LIMIT.toMillis(), TimeUnit.MILLISECONDS)))
+                .chain(() -> worker.close(SERDE_CLOSE_LIMIT))
                 .eventually(client::close);
     }
 }

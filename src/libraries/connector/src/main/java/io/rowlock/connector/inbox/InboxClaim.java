@@ -5,6 +5,7 @@ import io.rowlock.client.RecordHeader;
 import io.rowlock.client.TopicPartition;
 import io.rowlock.connector.sql.ClaimAttempt;
 import io.rowlock.connector.sql.Database;
+import io.rowlock.connector.sql.RecordGroup;
 import io.rowlock.connector.sql.Rollbacks;
 import io.rowlock.positions.Inbox;
 import io.rowlock.positions.InboxRecord;
@@ -13,8 +14,11 @@ import io.rowlock.positions.SqlSession;
 import io.smallrye.mutiny.Uni;
 import java.lang.System.Logger.Level;
 import java.sql.SQLTransientException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletionStage;
+import org.eclipse.microprofile.reactive.messaging.Message;
 import org.jspecify.annotations.Nullable;
 
 /** A reserved record, until the application has acknowledged its message. With {@code @Retry}, it serves several transactions in turn. */
@@ -44,12 +48,42 @@ final class InboxClaim implements ClaimAttempt {
                 new TopicPartition(inbox.topic(), record.partition()),
                 record.offset(),
                 record.timestamp(),
-                record.key(),
-                record.value(),
+                copy(record.key()),
+                copy(record.value()),
                 record.headers().stream()
-                        .map(each -> new RecordHeader(each.name(), each.value()))
+                        .map(each -> new RecordHeader(each.name(), copy(each.value())))
                         .toList(),
                 record.attempts() + 1);
+    }
+
+    /** A method may change its arrays, and a failed group delivers its records again. */
+    private static byte @Nullable [] copy(byte @Nullable [] bytes) {
+        return bytes == null ? null : bytes.clone();
+    }
+
+    InboxRecord record() {
+        return record;
+    }
+
+    /** Returns why the attempt has not committed. */
+    Throwable reason(@Nullable Throwable nacked) {
+        return nacked == null ? Objects.requireNonNullElseGet(failure, () -> Rollbacks.marked(null)) : nacked;
+    }
+
+    @Override
+    public RecordGroup.Claims followers() {
+        List<InboxRecord> joined = new ArrayList<>();
+        return new RecordGroup.Claims() {
+            @Override
+            public boolean add(Message<?> joining) {
+                return joined.add(joining.getMetadata(InboxClaim.class).orElseThrow().record);
+            }
+
+            @Override
+            public CompletionStage<Boolean> advance(SqlSession session) {
+                return InboxRecord.takeAll(session, inbox, joined);
+            }
+        };
     }
 
     @Override
@@ -121,8 +155,7 @@ final class InboxClaim implements ClaimAttempt {
         } else if (early != null) {
             return release(early, SqlFailures.isConflict(early));
         }
-        Throwable reason =
-                nacked == null ? Objects.requireNonNullElseGet(failure, () -> Rollbacks.marked(null)) : nacked;
+        Throwable reason = reason(nacked);
         if (isStopping || SqlFailures.isTransient(reason)) {
             return release(
                     new SQLTransientException(

@@ -1,7 +1,7 @@
 package io.rowlock.connector.incoming;
 
-import io.rowlock.connector.sql.GroupLimit;
 import io.rowlock.connector.sql.RecordGroup;
+import io.rowlock.positions.GroupLimit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

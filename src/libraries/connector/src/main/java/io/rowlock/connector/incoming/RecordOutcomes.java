@@ -110,6 +110,11 @@ final class RecordOutcomes {
             return CompletableFuture.completedFuture(null);
         }
         redelivery.passed(admitted.delivery);
+        if (positions != null && positions.finishIfCommitted(admitted.record)) {
+            admitted.delivery.markDone();
+            onProcessed.run();
+            return CompletableFuture.completedFuture(null);
+        }
         return committer.done(admitted.delivery, admitted.record).whenComplete((done, failure) -> {
             onProcessed.run();
             if (failure != null) {

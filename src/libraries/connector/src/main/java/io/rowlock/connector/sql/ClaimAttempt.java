@@ -35,6 +35,9 @@ public interface ClaimAttempt {
 
     void committed();
 
+    /** Returns the claims of the records that join this attempt's single record. */
+    RecordGroup.Claims followers();
+
     /** Notes a failure of the method's body, which an outer interceptor may hide from the channel. */
     void failed(Throwable failure);
 

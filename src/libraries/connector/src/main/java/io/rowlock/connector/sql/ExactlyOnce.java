@@ -3,6 +3,7 @@ package io.rowlock.connector.sql;
 import io.rowlock.client.IncomingRecord;
 import io.rowlock.client.OutgoingRecord;
 import io.rowlock.ports.SystemClock;
+import io.rowlock.positions.GroupLimit;
 import io.smallrye.mutiny.Uni;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -27,7 +28,7 @@ public final class ExactlyOnce {
     ExactlyOnce(String name, Database database, boolean isBatch, String failureStrategy, int recordsPerTransaction) {
         this.groupLimit = recordsPerTransaction == 1
                 ? null
-                : new GroupLimit(name, recordsPerTransaction, new SystemClock()::monotonicNanos);
+                : new GroupLimit("Channel " + name, recordsPerTransaction, new SystemClock()::monotonicNanos);
         this.name = name;
         this.database = database;
         this.isBatch = isBatch;

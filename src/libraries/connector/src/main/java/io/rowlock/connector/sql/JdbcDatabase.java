@@ -1,5 +1,6 @@
 package io.rowlock.connector.sql;
 
+import io.rowlock.positions.InboxWakeUps;
 import io.rowlock.positions.JdbcSession;
 import io.rowlock.positions.SqlWork;
 import io.smallrye.mutiny.Uni;
@@ -8,6 +9,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executors;
 import javax.sql.DataSource;
 
 /** The JDBC datasource of one channel. Thread-safe. */
@@ -28,6 +30,11 @@ public final class JdbcDatabase implements Database {
 
     public SqlRuntime runtime() {
         return runtime;
+    }
+
+    /** Returns new wake-ups for the inboxes of this datasource. */
+    public InboxWakeUps newInboxWakeUps() {
+        return new InboxWakeUps(source, task -> vertx.executeBlocking(Executors.callable(task), false));
     }
 
     /** Runs {@code work} in the calling thread's JTA transaction. Blocks. */

@@ -62,6 +62,32 @@ final class PositionAttempt implements ClaimAttempt {
     }
 
     @Override
+    public RecordGroup.Claims followers() {
+        List<RecordClaim> all = new ArrayList<>(claims);
+        return new RecordGroup.Claims() {
+            /** Offsets go back after a truncation, and the position must then move by itself. */
+            @Override
+            public boolean add(Message<?> joining) {
+                RecordClaim claim = claims(joining).get(0);
+                return claim.partition.isActive() && claim.follows(all.get(all.size() - 1)) && all.add(claim);
+            }
+
+            @Override
+            public CompletionStage<Boolean> advance(SqlSession session) {
+                return all.get(0).advanceThrough(session, all.get(all.size() - 1));
+            }
+
+            @Override
+            public void committed() {
+                for (RecordClaim claim : all.subList(1, all.size())) {
+                    claim.wasNew = true;
+                    claim.state = State.COMMITTED;
+                }
+            }
+        };
+    }
+
+    @Override
     public void failedEarly(Throwable problem) {
         claims.forEach(claim -> claim.problem = problem);
     }

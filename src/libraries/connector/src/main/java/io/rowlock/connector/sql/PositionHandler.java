@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The commit strategy of an exactly-once consumer. It starts each partition at its position, rewinds it after a transaction that did
  * not commit, and mirrors the positions of an application's database to the group. Confined to the client's event loop, except for
- * {@link #claim}, {@link #forget}, {@link #hiddenFailure} and the methods of {@link Redelivery}.
+ * {@link #claim}, {@link #forget}, {@link #hiddenFailure}, {@link #finishIfCommitted} and the methods of {@link Redelivery}.
  */
 public final class PositionHandler implements CommitHandler, Redelivery {
 
@@ -223,6 +223,16 @@ public final class PositionHandler implements CommitHandler, Redelivery {
                     ? Uni.createFrom().voidItem()
                     : rewind(consumer, claim.partition, claim.problem, reason);
         });
+    }
+
+    /** Does what {@link #done} does if that needs nothing from the event loop, and returns whether it has. */
+    public boolean finishIfCommitted(IncomingRecord record) {
+        RecordClaim claim = channel.claims.get(record);
+        // A failed record behind it waits for a transaction that passes it.
+        return claim != null
+                && claim.state == State.COMMITTED
+                && claim.partition.leadingFailures().isEmpty()
+                && channel.claims.remove(record, claim);
     }
 
     @Override

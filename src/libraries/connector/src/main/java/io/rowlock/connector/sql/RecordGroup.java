@@ -1,30 +1,29 @@
 package io.rowlock.connector.sql;
 
-import io.rowlock.connector.sql.RecordClaim.State;
-import java.time.Duration;
-import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
+import io.rowlock.positions.GroupLimit;
+import io.rowlock.positions.SqlSession;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.eclipse.microprofile.reactive.messaging.Message;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The records of a partition that join the transaction of the one before them, with {@code records-per-transaction}. It is metadata of
+ * The records that join the transaction of the one before them, with {@code records-per-transaction}. It is metadata of
  * that first record's message. Unless the transaction commits, the channel delivers them all again. Thread-safe.
  */
 public final class RecordGroup {
 
-    /** No record joins a transaction that is older, because its locks and its row versions would pile up. */
-    private static final Duration TIME_MAX = Duration.ofMillis(50);
+    /** Consumes the records that join a transaction, after their work. Confined to that transaction's thread. */
+    public interface Claims {
+        /** Returns false if the record needs another transaction. */
+        boolean add(Message<?> joining);
 
-    private static final Duration STALL = Duration.ofSeconds(1);
+        /** Fails if a record was already processed. */
+        CompletionStage<Boolean> advance(SqlSession session);
 
-    /**
-     * The earlier records' locks can cause waits that single records never have. Another instance may want the same rows in the opposite
-     * order. The method may also wait for its own second connection, which PostgreSQL cannot recognize as a deadlock.
-     */
-    private static final String LIMIT_WAITS = "SELECT set_config('lock_timeout', '" + TIME_MAX.toMillis() + "', true),"
-            + " set_config('idle_in_transaction_session_timeout', '" + STALL.toMillis() + "', true)";
+        default void committed() {}
+    }
 
     /** Calls the method, and writes its result. */
     interface Work {
@@ -33,12 +32,12 @@ public final class RecordGroup {
 
     private final GroupLimit limit;
     private final Supplier<@Nullable Message<?>> following;
-    private final List<RecordClaim> joined = new CopyOnWriteArrayList<>();
+    private final AtomicInteger joined = new AtomicInteger();
     private volatile boolean hasRunAll;
     private volatile boolean isCommitted;
     private volatile long stepBeginNanos;
 
-    /** @param following returns the message of the partition's next record, or null if none may join. It never waits */
+    /** @param following returns the message of the next record, or null if none may join. It never waits */
     public RecordGroup(GroupLimit limit, Supplier<@Nullable Message<?>> following) {
         this.limit = limit;
         this.following = following;
@@ -46,7 +45,7 @@ public final class RecordGroup {
 
     /** The number of records that have joined the first one. */
     public int joined() {
-        return joined.size();
+        return joined.get();
     }
 
     public boolean isCommitted() {
@@ -55,12 +54,12 @@ public final class RecordGroup {
 
     /** Returns how many records the next attempt may have. They end before the record that has failed, which then runs first. */
     public int onFailure(Throwable failure) {
-        limit.onFailure(joined.size() + 1, failure, limit.nanos() - stepBeginNanos >= STALL.toNanos());
+        limit.onFailure(joined() + 1, failure, limit.nanos() - stepBeginNanos >= GroupLimit.STALL.toNanos());
         if (!hasRunAll) {
-            return joined.size();
+            return joined();
         }
-        limit.onFailedCommit(joined.size() + 1);
-        return (joined.size() + 1) / 2;
+        limit.onFailedCommit(joined() + 1);
+        return (joined() + 1) / 2;
     }
 
     /** Call it before the first record's work. */
@@ -68,21 +67,19 @@ public final class RecordGroup {
         stepBeginNanos = limit.nanos();
     }
 
-    /** Runs the records that follow {@code first} in the current transaction, and advances the position past them. */
-    void runAfter(RecordClaim first, JdbcDatabase database, Work work) throws Exception {
+    /** Runs the following records in the current transaction, and consumes them. */
+    void runAfter(Claims claims, JdbcDatabase database, Work work) throws Exception {
         long beginNanos = stepBeginNanos;
-        Message<?> message = next(first, beginNanos);
+        Message<?> message = next(claims, beginNanos);
         if (message == null) {
             return;
         }
         SqlRuntime runtime = database.runtime();
         detachEntities(runtime);
-        database.inCurrentTransaction(session -> session.query(LIMIT_WAITS));
-        RecordClaim last = first;
+        database.inCurrentTransaction(session -> session.query(GroupLimit.LIMIT_WAITS));
         try (OutboxBuffer buffer = OutboxBuffer.open(runtime)) {
-            for (; message != null; message = next(last, beginNanos)) {
-                last = claimOf(message);
-                joined.add(last);
+            for (; message != null; message = next(claims, beginNanos)) {
+                joined.incrementAndGet();
                 stepBeginNanos = limit.nanos();
                 work.run(message);
                 detachEntities(runtime);
@@ -90,37 +87,23 @@ public final class RecordGroup {
             hasRunAll = true;
             buffer.flush();
         }
-        RecordClaim end = last;
-        database.inCurrentTransaction(session -> first.advanceThrough(session, end));
-        runtime.afterCompletion(this::onCompletion);
+        database.inCurrentTransaction(claims::advance);
+        runtime.afterCompletion(hasCommitted -> {
+            if (hasCommitted) {
+                claims.committed();
+                isCommitted = true;
+            }
+        });
     }
 
-    /** Offsets go back after a truncation, and the position must then move by itself. */
-    private @Nullable Message<?> next(RecordClaim last, long beginNanos) {
-        if (limit.nanos() - beginNanos >= TIME_MAX.toNanos() || !last.partition.isActive()) {
-            return null;
-        }
-        Message<?> message = following.get();
-        return message != null && claimOf(message).follows(last) ? message : null;
-    }
-
-    private static RecordClaim claimOf(Message<?> message) {
-        return message.getMetadata(RecordClaim.class).orElseThrow();
+    private @Nullable Message<?> next(Claims claims, long beginNanos) {
+        Message<?> message = limit.nanos() - beginNanos < GroupLimit.TIME_MAX.toNanos() ? following.get() : null;
+        return message != null && claims.add(message) ? message : null;
     }
 
     /** The next record would otherwise read an entity that this one's bulk update has changed, or overtake its deletion. */
     private static void detachEntities(SqlRuntime runtime) {
         runtime.persistenceContexts().flush();
         runtime.persistenceContexts().clear();
-    }
-
-    private void onCompletion(boolean hasCommitted) {
-        if (hasCommitted) {
-            for (RecordClaim claim : joined) {
-                claim.wasNew = true;
-                claim.state = State.COMMITTED;
-            }
-            isCommitted = true;
-        }
     }
 }

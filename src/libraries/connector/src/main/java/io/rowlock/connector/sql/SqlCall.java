@@ -63,9 +63,9 @@ final class SqlCall {
             if (result == null || writers.isEmpty()) {
                 own.inCurrentTransaction(Rollbacks::requireNotAborted);
             }
-            if (group != null && message != null && repeat != null) {
+            if (group != null && repeat != null) {
                 group.runAfter(
-                        PositionAttempt.claims(message).get(0),
+                        claims.followers(),
                         own,
                         joining -> write(joining, Rollbacks.callOuter(runtime, () -> repeat.with(joining))));
             }
@@ -90,9 +90,8 @@ final class SqlCall {
     private boolean mayCommit(JdbcDatabase own, Exception failure) {
         // The position is past a whole batch, whose later records have not run. The channel splits it after the
         // rollback.
-        boolean isBatch = (message != null && PositionAttempt.claims(message).size() > 1)
-                || (group != null && group.joined() > 0);
-        if (isBatch || !runtime.commitsAfter(method, failure) || SqlFailures.isTransient(failure, 0) || !isUsable()) {
+        boolean hasOthers = isBatch() || (group != null && group.joined() > 0);
+        if (hasOthers || !runtime.commitsAfter(method, failure) || SqlFailures.isTransient(failure, 0) || !isUsable()) {
             return false;
         }
         try {
@@ -100,6 +99,44 @@ final class SqlCall {
         } catch (SQLException | IllegalStateException aborted) {
             failure.addSuppressed(aborted);
             return false;
+        }
+    }
+
+    private boolean isBatch() {
+        return message != null && PositionAttempt.claims(message).size() > 1;
+    }
+
+    /** Calls the method. The records that a batch emits are written together when it ends. */
+    private @Nullable Object callBody(Callable<@Nullable Object> body) throws Exception {
+        if (!isBatch()) {
+            return body.call();
+        }
+        try (OutboxBuffer buffer = OutboxBuffer.open(runtime)) {
+            Object result;
+            try {
+                result = body.call();
+            } catch (Exception e) {
+                // An interceptor may catch it, and the transaction then commits what the method has done so far.
+                try {
+                    flush(buffer);
+                } catch (SQLException | RuntimeException unwritten) {
+                    e.addSuppressed(unwritten);
+                }
+                throw e;
+            }
+            flush(buffer);
+            return result;
+        }
+    }
+
+    private void flush(OutboxBuffer buffer) throws SQLException {
+        try {
+            if (isUsable()) {
+                buffer.flush();
+            }
+        } catch (SQLException | RuntimeException e) {
+            runtime.setRollbackOnly();
+            throw e;
         }
     }
 
@@ -141,7 +178,7 @@ final class SqlCall {
     Object attemptInNewTransaction(Callable<@Nullable Object> body) throws Exception {
         return runtime.inNewTransaction(() -> run(
                 () -> {
-                    Object result = body.call();
+                    Object result = callBody(body);
                     if (Thread.currentThread().isInterrupted()) {
                         // @Timeout discards this result, so it must not commit.
                         throw new InterruptedException("The attempt was interrupted");
@@ -173,7 +210,7 @@ final class SqlCall {
     Object attempt(Callable<@Nullable Object> body) throws Exception {
         lastFailure = null;
         try {
-            return body.call();
+            return callBody(body);
         } catch (Exception e) {
             lastFailure = e;
             throw e;

@@ -8,6 +8,7 @@ import io.rowlock.connector.config.ChannelSignatures;
 import io.rowlock.connector.config.GroupAttributes;
 import io.rowlock.connector.config.MethodChannels;
 import io.rowlock.connector.config.TopicSelection;
+import io.rowlock.positions.GroupLimit;
 import io.smallrye.mutiny.Uni;
 import io.smallrye.reactive.messaging.GenericPayload;
 import io.smallrye.reactive.messaging.MutinyEmitter;
@@ -119,7 +120,7 @@ public final class SqlModes {
                     "one transaction cannot span 2 datasources. Set the same datasource on channel " + output);
         }
         if (config.getRecordsPerTransaction() != 1) {
-            checkGroups(config, attributes, method, database);
+            checkGroups(config, method, database);
         }
         return new ExactlyOnce(
                 config.getChannel(), database, config.getBatch(), strategy, config.getRecordsPerTransaction());
@@ -130,18 +131,12 @@ public final class SqlModes {
                 + config.getRecordsPerTransaction() + ": ");
     }
 
-    private static void checkGroups(
-            ConnectorAttributesIncomingConfiguration config,
-            Map<String, String> attributes,
-            Method method,
-            Database database) {
+    private static void checkGroups(ConnectorAttributesIncomingConfiguration config, Method method, Database database) {
         Rules rules = groupRules(config);
         int records = config.getRecordsPerTransaction();
         rules.require(
                 records >= 1 && records <= GroupLimit.RECORDS_MAX, "give a number from 1 to " + GroupLimit.RECORDS_MAX);
         rules.require(!config.getBatch(), "a batch already has one transaction. Set max.poll.records instead");
-        rules.require(
-                !new GroupAttributes(attributes).isInbox(), "an inbox commits each record. Raise concurrency instead");
         rules.require(
                 database instanceof JdbcDatabase, "it needs JDBC and @Transactional. Take a List of records instead");
         rules.require(

@@ -2,6 +2,7 @@ package io.rowlock.connector.sql;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rowlock.positions.GroupLimit;
 import java.sql.SQLException;
 import org.junit.jupiter.api.Test;
 

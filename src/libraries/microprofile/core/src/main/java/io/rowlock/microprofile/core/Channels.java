@@ -60,6 +60,7 @@ public class Channels {
         String name = ChannelConfig.nameOf(config);
         ChannelSignatures signatures = new ChannelSignatures(beans);
         ServerRules.checkIncoming(config, signatures);
+        ServerRules.checkGroups(config, beans);
         if (ServerRules.acknowledgesEarly(name, signatures)) {
             connector.earlyAcks().declare(name);
         }

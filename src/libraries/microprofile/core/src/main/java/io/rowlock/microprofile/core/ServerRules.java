@@ -1,11 +1,15 @@
 package io.rowlock.microprofile.core;
 
+import io.rowlock.connector.cdi.GroupingCheck;
 import io.rowlock.connector.config.ChannelSignatures;
 import io.rowlock.connector.config.TopicSelection;
+import jakarta.enterprise.inject.Any;
+import jakarta.enterprise.inject.spi.BeanManager;
 import java.lang.reflect.Method;
 import java.lang.reflect.Type;
 import java.util.Arrays;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.reactive.messaging.Outgoing;
 import org.eclipse.microprofile.reactive.messaging.spi.ConnectorFactory;
@@ -14,6 +18,9 @@ import org.eclipse.microprofile.reactive.messaging.spi.ConnectorFactory;
 final class ServerRules {
 
     private static final System.Logger LOG = System.getLogger(ServerRules.class.getName());
+
+    private static final Pattern MESSAGE_HOOKS = Pattern.compile(
+            ".*\\.reactive\\.messaging\\.(IncomingInterceptor|MessageConverter|PublisherDecorator|SubscriberDecorator)");
 
     private ServerRules() {}
 
@@ -31,16 +38,24 @@ final class ServerRules {
                     "Channel " + channel
                             + ": checkpoint.state-store=database needs Quarkus. Keep the state in a table, with exactly-once=true");
         }
-        if (config.getOptionalValue("records-per-transaction", Integer.class).orElse(1) != 1) {
-            throw new IllegalArgumentException("Channel " + channel
-                    + ": records-per-transaction needs Quarkus. Set batch=true, and take a List of records");
-        }
         if (config.getOptionalValue("concurrency", Integer.class).orElse(1) > 1
                 && TopicSelection.baseChannelName(channel).equals(channel)) {
             LOG.log(
                     System.Logger.Level.WARNING,
                     "Channel {0} has one consumer, because this server ignores concurrency",
                     channel);
+        }
+    }
+
+    /** The connector's own check looks for its relocated copies of these types, and WildFly has the originals. */
+    static void checkGroups(Config config, BeanManager beans) {
+        if (config.getOptionalValue("records-per-transaction", Integer.class).orElse(1) != 1) {
+            GroupingCheck.reject(
+                    ChannelConfig.nameOf(config),
+                    beans.getBeans(Object.class, Any.Literal.INSTANCE).stream()
+                            .filter(bean -> bean.getTypes().stream()
+                                    .map(Type::getTypeName)
+                                    .anyMatch(MESSAGE_HOOKS.asMatchPredicate())));
         }
     }
 

@@ -82,10 +82,19 @@ final class ExactlyOnceListener {
         if (records.isEmpty()) {
             return;
         }
+        RecordGroups groups = PositionedConsumer.groupsOf(arguments[2]);
         if (isStopping.getAsBoolean()) {
+            if (groups != null) {
+                groups.abandon();
+            }
             // The container would first finish its whole poll, which can take longer than Spring waits for it.
             positions.mirror();
             positions.reload(batch);
+            return;
+        }
+        Runnable call = () -> ReflectionUtils.invokeMethod(
+                onMessage, listener, Batches.like(arguments[0], records), null, arguments[2]);
+        if (groups != null && groups.process(records.get(0), call)) {
             return;
         }
         Map<TopicPartition, List<ConsumerRecord<Object, Object>>> inLockOrder =
@@ -98,12 +107,14 @@ final class ExactlyOnceListener {
                     isRouted.set(store.isInOtherDatabase());
                     return advance(positions, inLockOrder, isRouted.get());
                 },
-                () -> ReflectionUtils.invokeMethod(
-                        onMessage, listener, Batches.like(arguments[0], records), null, arguments[2]));
+                call);
         Outcome outcome = delivery.outcome(failure -> isStopping.getAsBoolean()
                 || SqlFailures.isTransient(failure, positions.failures(inLockOrder.keySet())));
         switch (outcome) {
             case COMMITTED, PROCESSED -> {
+                if (groups != null) {
+                    groups.onSingleCommit();
+                }
                 if (outcome == Outcome.COMMITTED && delivery.hasThrown()) {
                     // The error handler receives it, as it would without us. Its retry finds the records processed.
                     throw delivery.reason();

@@ -1,5 +1,7 @@
 package io.rowlock.spring.listener;
 
+import io.rowlock.positions.GroupLimit;
+import io.rowlock.positions.InboxWakeUps;
 import io.rowlock.positions.JvmExit;
 import io.rowlock.spring.health.ServiceHealth;
 import java.util.ArrayList;
@@ -7,10 +9,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Properties;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
+import javax.sql.DataSource;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.core.task.SimpleAsyncTaskExecutor;
+import org.springframework.jdbc.datasource.SmartDataSource;
 import org.springframework.kafka.config.AbstractKafkaListenerContainerFactory;
 import org.springframework.kafka.config.KafkaListenerContainerFactory;
 import org.springframework.kafka.config.KafkaListenerEndpoint;
@@ -34,6 +40,7 @@ public final class ExactlyOnceRegistry extends KafkaListenerEndpointRegistry {
     private final GuaranteeLog guarantees;
     private final ServiceHealth health;
     private final ListenerIntents intents;
+    private final Map<DataSource, InboxWakeUps> wakeUps = new ConcurrentHashMap<>();
     private final SharedGroups groups = new SharedGroups();
     private final OpenTransactionLog openTransactions = new OpenTransactionLog();
 
@@ -54,6 +61,11 @@ public final class ExactlyOnceRegistry extends KafkaListenerEndpointRegistry {
                 !InboxListener.isWanted(endpoint) || attribute != null,
                 () -> "Listener " + endpoint.getId() + " has an inbox, so it needs @Transactional, without "
                         + ListenerMethods.SWITCH + "=false");
+        GroupingRules.require(
+                GroupingRules.recordsPerTransaction(endpoint, methods) == 1
+                        || (attribute != null && !InboxListener.isWanted(endpoint)),
+                methods,
+                "only an exactly-once listener without an inbox can group its records");
         MessageListenerContainer container = attribute == null
                 ? atLeastOnce(endpoint, factory, methods)
                 : exactlyOnce(endpoint, factory, methods, attribute);
@@ -113,15 +125,23 @@ public final class ExactlyOnceRegistry extends KafkaListenerEndpointRegistry {
         intents.checkExactlyOnce(endpoint, methods);
         ListenerTransaction transaction = new ListenerTransaction(beans, methods, attribute);
         PositionStore store = transaction.store();
-        InboxListener inbox = InboxListener.isWanted(endpoint) ? new InboxListener(transaction) : null;
+        InboxListener inbox =
+                InboxListener.isWanted(endpoint) ? new InboxListener(transaction, wakeUpsOf(store.dataSource())) : null;
+        int records = GroupingRules.recordsPerTransaction(endpoint, methods);
+        GroupLimit limit =
+                records == 1 ? null : new GroupLimit("Listener " + methods.name(), records, System::nanoTime);
         AbstractMessageListenerContainer<?, ?> container = (AbstractMessageListenerContainer<?, ?>) createWrapped(
                 endpoint,
                 factory,
                 inbox == null
-                        ? (consumers, consumer, settings) -> new PositionedConsumer<>(consumer, store, settings)
+                        ? (consumers, consumer, settings) ->
+                                new PositionedConsumer<>(consumer, transaction, limit, settings)
                         : inbox::consumer);
         ContainerProperties properties = container.getContainerProperties();
         methods.checkContainer(container, Boolean.TRUE.equals(endpoint.getBatchListener()));
+        if (limit != null) {
+            GroupingRules.check(methods, transaction, container);
+        }
         store.checkIfReachable(methods);
 
         properties.getKafkaConsumerProperties().setProperty(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, "false");
@@ -150,6 +170,15 @@ public final class ExactlyOnceRegistry extends KafkaListenerEndpointRegistry {
         }
         guarantees.exactlyOnce(endpoint, methods);
         return container;
+    }
+
+    /** A {@code SingleConnectionDataSource} has no connection to spare. */
+    private InboxWakeUps wakeUpsOf(DataSource source) {
+        return wakeUps.computeIfAbsent(source, any -> {
+            SimpleAsyncTaskExecutor threads = new SimpleAsyncTaskExecutor("rowlock-inbox-");
+            threads.setDaemon(true);
+            return new InboxWakeUps(source, source instanceof SmartDataSource ? never -> {} : threads);
+        });
     }
 
     /**

@@ -2,6 +2,8 @@ package io.rowlock.spring.listener;
 
 import io.rowlock.positions.Inbox;
 import io.rowlock.positions.InboxRecord;
+import io.rowlock.positions.InboxReservations;
+import io.rowlock.positions.InboxWakeUps;
 import io.rowlock.positions.Positions;
 import io.rowlock.positions.SqlFailures;
 import io.rowlock.spring.listener.Delivery.Claim;
@@ -13,8 +15,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.Semaphore;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -43,7 +47,13 @@ final class InboxConsumer implements InvocationHandler {
     private final FirstStart firstStart;
     private final BooleanSupplier isPaused;
     private final BooleanSupplier isStopping;
-    private final Semaphore wakeups = new Semaphore(0);
+    private final InboxWakeUps fills;
+    private final InboxReservations reservations;
+
+    /** Whether the container has called {@code wakeup} since the last poll. */
+    private final AtomicBoolean isWoken = new AtomicBoolean();
+
+    private volatile CompletableFuture<Void> pause = new CompletableFuture<>();
 
     /** The record of the last poll, until it has an outcome. */
     private @Nullable InboxRecord current;
@@ -54,11 +64,13 @@ final class InboxConsumer implements InvocationHandler {
     private boolean isOpen;
     private int failures;
     private long pauseMillis;
+    private boolean isIdle;
 
     InboxConsumer(
             Consumer<?, ?> consumer,
             ListenerTransaction transaction,
             Inbox inbox,
+            InboxWakeUps fills,
             InboxDecoder decoder,
             FirstStart firstStart,
             BooleanSupplier isPaused,
@@ -68,6 +80,13 @@ final class InboxConsumer implements InvocationHandler {
         this.transaction = transaction;
         this.store = transaction.store();
         this.inbox = inbox;
+        this.fills = fills;
+        this.reservations = new InboxReservations(
+                inbox,
+                1,
+                CompletableFuture.delayedExecutor(
+                        InboxReservations.HOLD_MAX.toMillis(), TimeUnit.MILLISECONDS, Runnable::run),
+                work -> CompletableFuture.supplyAsync(() -> store.commit(work)));
         this.decoder = decoder;
         this.firstStart = firstStart;
         this.isPaused = isPaused;
@@ -100,9 +119,13 @@ final class InboxConsumer implements InvocationHandler {
                         && Proxy.isProxyClass(arguments[0].getClass())
                         && equals(Proxy.getInvocationHandler(arguments[0]));
             }
-            case "wakeup" -> wakeups.release();
+            case "wakeup" -> {
+                isWoken.set(true);
+                pause.complete(null);
+            }
             case "close" -> {
                 release(current == null ? unreleased : claim());
+                reservations.releaseAll().toCompletableFuture().join();
                 decoder.close();
             }
             default -> {}
@@ -114,12 +137,11 @@ final class InboxConsumer implements InvocationHandler {
         if (current != null) {
             fail(new IllegalStateException("The container did not pass the record to its listener"));
         }
-        try {
-            if (wakeups.tryAcquire(pauseMillis, TimeUnit.MILLISECONDS)) {
-                throw new WakeupException();
-            }
-        } catch (InterruptedException e) {
-            throw new InterruptException(e);
+        if (pauseMillis > 0) {
+            pause();
+        }
+        if (isWoken.getAndSet(false)) {
+            throw new WakeupException();
         }
         InboxRecord record = reserve();
         current = record;
@@ -135,6 +157,27 @@ final class InboxConsumer implements InvocationHandler {
         return ConsumerRecords.empty();
     }
 
+    private void pause() {
+        pause = isIdle && !isPaused.getAsBoolean() ? fills.next(inbox) : new CompletableFuture<>();
+        try {
+            if (!isWoken.get()) {
+                pause.completeOnTimeout(null, pauseMillis, TimeUnit.MILLISECONDS)
+                        .get();
+            }
+        } catch (InterruptedException e) {
+            throw new InterruptException(e);
+        } catch (ExecutionException e) {
+            throw new IllegalStateException("A pause cannot fail", e);
+        } finally {
+            pause.complete(null);
+        }
+    }
+
+    private @Nullable InboxRecord next() {
+        InboxRecord kept = reservations.next();
+        return kept == null ? reservations.add(store.commit(reservations::reserve)) : kept;
+    }
+
     private @Nullable InboxRecord reserve() {
         try {
             if (!isOpen) {
@@ -142,9 +185,11 @@ final class InboxConsumer implements InvocationHandler {
                 isOpen = store.commit(session -> inbox.open(session, starts));
             }
             releaseIfOwed();
-            InboxRecord record = isPaused.getAsBoolean()
-                    ? null
-                    : store.commit(inbox::reserve).orElse(null);
+            InboxRecord record = isPaused.getAsBoolean() ? null : next();
+            if (record != null && isIdle) {
+                fills.wakeAnother(inbox);
+            }
+            isIdle = record == null;
             // A reservation proves nothing while every take fails.
             failures = record == null ? 0 : failures;
             pauseMillis = record == null ? Inbox.idleMillis(pauseMillis) : 0;
@@ -279,6 +324,7 @@ final class InboxConsumer implements InvocationHandler {
 
     private void backOff(RuntimeException failure) {
         LOG.warn("A listener cannot use inbox " + inbox.name() + ", and retries: " + SqlFailures.of(failure));
+        isIdle = false;
         pauseMillis = Positions.backoffMillis(++failures);
     }
 }

@@ -1,6 +1,7 @@
 package io.rowlock.spring.listener;
 
 import io.rowlock.positions.Inbox;
+import io.rowlock.positions.InboxWakeUps;
 import java.lang.reflect.InvocationHandler;
 import java.util.Map;
 import java.util.Objects;
@@ -35,13 +36,15 @@ final class InboxListener implements CommonErrorHandler {
             Set.of(SWITCH, DEAD_LETTER_TOPIC, PREFIX + Inbox.MAX_ATTEMPTS, PREFIX + Inbox.BACKOFF);
 
     private final ListenerTransaction transaction;
+    private final InboxWakeUps wakeUps;
 
     // These are set before the container starts.
     private @Nullable Inbox inbox;
     private BooleanSupplier isPaused = () -> false;
     private BooleanSupplier isStopping = () -> false;
 
-    InboxListener(ListenerTransaction transaction) {
+    InboxListener(ListenerTransaction transaction, InboxWakeUps wakeUps) {
+        this.wakeUps = wakeUps;
         this.transaction = transaction;
     }
 
@@ -63,6 +66,7 @@ final class InboxListener implements CommonErrorHandler {
                 consumer,
                 transaction,
                 inbox(),
+                wakeUps,
                 new InboxDecoder(factory, settings),
                 FirstStart.of(settings),
                 isPaused,

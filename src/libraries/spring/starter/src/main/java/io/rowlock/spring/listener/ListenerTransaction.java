@@ -13,6 +13,7 @@ import org.springframework.aop.support.NameMatchMethodPointcutAdvisor;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.TransactionStatus;
 import org.springframework.transaction.interceptor.NoRollbackRuleAttribute;
 import org.springframework.transaction.interceptor.RuleBasedTransactionAttribute;
 import org.springframework.transaction.interceptor.TransactionAspectSupport;
@@ -30,6 +31,7 @@ import org.springframework.util.ReflectionUtils;
 final class ListenerTransaction {
 
     private final TransactionAttribute attribute;
+    private final PlatformTransactionManager manager;
     private final PositionStore store;
 
     /** Null if the proxy starts the transaction. */
@@ -43,7 +45,7 @@ final class ListenerTransaction {
         this.attribute = attribute;
         TransactionAdvice advice =
                 TransactionAdvice.of(methods.bean(), methods.methods().get(0));
-        PlatformTransactionManager manager = manager(beans, methods, advice);
+        this.manager = manager(beans, methods, advice);
         this.store = new PositionStore(beans, manager);
         if (advice != null
                 && !advice.proxy().isFrozen()
@@ -96,6 +98,19 @@ final class ListenerTransaction {
 
     PositionStore store() {
         return store;
+    }
+
+    /** Begins a transaction that several calls of the method join. */
+    TransactionStatus begin() {
+        return manager.getTransaction(attribute);
+    }
+
+    void commit(TransactionStatus status) {
+        manager.commit(status);
+    }
+
+    void rollBack(TransactionStatus status) {
+        manager.rollback(status);
     }
 
     /** Calls the listener, and runs {@code claims} in each transaction of its method. Throws only errors. */

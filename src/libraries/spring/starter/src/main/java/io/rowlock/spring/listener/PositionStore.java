@@ -2,6 +2,7 @@ package io.rowlock.spring.listener;
 
 import io.rowlock.positions.JdbcSession;
 import io.rowlock.positions.Positions;
+import io.rowlock.positions.SqlSession;
 import io.rowlock.positions.SqlWork;
 import java.lang.reflect.Method;
 import java.sql.Connection;
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
 import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 import org.springframework.transaction.PlatformTransactionManager;
@@ -50,6 +52,13 @@ final class PositionStore {
 
     DataSource dataSource() {
         return dataSource;
+    }
+
+    /** Whether the data source selects one of several databases. */
+    boolean isRouted() {
+        return dataSource instanceof AbstractRoutingDataSource
+                || (dataSource instanceof DelegatingDataSource wrapper
+                        && wrapper.getTargetDataSource() instanceof AbstractRoutingDataSource);
     }
 
     /** Whether a transaction's first statement selects its database. The listener's method may set the tenant, so it must come first. */
@@ -93,7 +102,7 @@ final class PositionStore {
 
     /** Fails after a statement of the transaction has failed. PostgreSQL would turn the commit into a rollback without an error. */
     void checkNotAborted() {
-        run(session -> session.test("SELECT true"));
+        run(SqlSession::requireNotAborted);
     }
 
     /** Rolls back the current transaction's statements, and keeps its connection. */

@@ -1,5 +1,6 @@
 package io.rowlock.spring.listener;
 
+import io.rowlock.positions.GroupLimit;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
@@ -28,17 +29,31 @@ import org.springframework.util.ReflectionUtils;
  */
 final class PositionedConsumer<K, V> implements InvocationHandler {
 
+    /** The container calls these only between the records of two polls. */
+    private static final Set<String> ENDS_OF_DELIVERY = Set.of("poll", "commitSync", "unsubscribe", "close");
+
     private final Consumer<K, V> consumer;
     private final TopicIds topicIds;
     private final GroupPositions positions;
+    private final @Nullable RecordGroups groups;
 
     /** The partitions that are paused during a poll, because they wait for their position. The container does not see this. */
     private final Set<TopicPartition> held = new HashSet<>();
 
-    PositionedConsumer(Consumer<K, V> consumer, PositionStore store, Map<String, Object> settings) {
+    /** @param limit null if each record has its own transaction */
+    PositionedConsumer(
+            Consumer<K, V> consumer,
+            ListenerTransaction transaction,
+            @Nullable GroupLimit limit,
+            Map<String, Object> settings) {
         this.consumer = consumer;
         this.topicIds = new TopicIds(consumer, settings);
-        this.positions = new GroupPositions(consumer, store, topicIds);
+        this.positions = new GroupPositions(consumer, transaction.store(), topicIds);
+        this.groups = limit == null ? null : new RecordGroups(positions, transaction, limit);
+    }
+
+    static @Nullable RecordGroups groupsOf(Object consumer) {
+        return ((PositionedConsumer<?, ?>) Proxy.getInvocationHandler(consumer)).groups;
     }
 
     static GroupPositions positionsOf(Object consumer) {
@@ -49,9 +64,16 @@ final class PositionedConsumer<K, V> implements InvocationHandler {
     @SuppressWarnings("unchecked")
     public @Nullable Object invoke(Object proxy, Method method, Object @Nullable [] given) {
         Object[] arguments = given == null ? new Object[0] : given;
+        if (groups != null && ENDS_OF_DELIVERY.contains(method.getName())) {
+            groups.abandon();
+        }
         switch (method.getName()) {
             case "poll" -> {
-                return poll((Duration) arguments[0]);
+                ConsumerRecords<K, V> records = poll((Duration) arguments[0]);
+                if (groups != null) {
+                    groups.onPolled(records);
+                }
+                return records;
             }
             case "commitSync" -> {
                 if (arguments.length > 0 && arguments[0] instanceof Map<?, ?> offsets) {

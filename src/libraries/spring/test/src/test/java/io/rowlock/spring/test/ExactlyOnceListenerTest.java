@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rowlock.embedded.EmbeddedBroker;
 import io.rowlock.testkit.tier.SafetyTier;
 import io.rowlock.testkit.wait.Wait;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -128,6 +129,34 @@ class ExactlyOnceListenerTest {
                         "split hides an error",
                         "split always fails",
                         "split last always fails");
+    }
+
+    @Test
+    void waitingRecordsShareTransactionsAndOnlyTheBadOnesBecomeDeadLetters() {
+        jdbc.execute("""
+                CREATE FUNCTION reject_late() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN RAISE EXCEPTION 'Too late'; END $$;
+                CREATE CONSTRAINT TRIGGER late AFTER INSERT ON booked INITIALLY DEFERRED
+                FOR EACH ROW WHEN (NEW.value = 'grouped fails at the commit') EXECUTE FUNCTION reject_late()
+                """);
+        List<String> bad = List.of("always fails", "hides an error", "fails at the commit", "last always fails");
+        List<String> good = new ArrayList<>();
+        for (String failure : bad) {
+            for (int i = 0; i < 20; i++) {
+                good.add(failure.startsWith("last") && i == 10 ? "disconnects" : Integer.toString(good.size()));
+                send("grouped", good.get(good.size() - 1));
+            }
+            send("grouped", failure);
+        }
+        good.add("z");
+        send("grouped", "z");
+        container("grouped").start();
+
+        assertBookedOnce("grouped", good.size() + bad.size(), good.toArray(String[]::new));
+        assertThat(TestApplication.readUntil(broker, "grouped-dlt", "grouped last always fails"::equals))
+                .extracting(ConsumerRecord::value)
+                .isEqualTo(bad.stream().map("grouped "::concat).toList());
+        assertThat(jdbc.queryForList("SELECT DISTINCT xmin::text FROM booked WHERE value LIKE 'grouped %'"))
+                .hasSizeLessThan(good.size());
     }
 
     @Test

@@ -54,6 +54,12 @@ class Listeners {
     @KafkaListener(id = "overtaken", topics = "overtaken")
     @KafkaListener(id = "dead", topics = "dead", containerFactory = "deadLetters")
     @KafkaListener(id = "careless", topics = "careless", containerFactory = "careless")
+    @KafkaListener(
+            id = "grouped",
+            topics = "grouped",
+            containerFactory = "deadLetters",
+            autoStartup = "false",
+            properties = "rowlock.records-per-transaction=16")
     @KafkaListener(id = "outage", topics = "outage", containerFactory = "deadLetters")
     @Transactional
     public void one(String value) throws IOException {

@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.spring.RowlockAutoConfiguration;
 import io.rowlock.testkit.tier.SafetyTier;
+import java.util.List;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -21,6 +24,7 @@ import org.springframework.kafka.annotation.KafkaListener;
 import org.springframework.kafka.annotation.RetryableTopic;
 import org.springframework.kafka.annotation.TopicPartition;
 import org.springframework.kafka.listener.KafkaListenerErrorHandler;
+import org.springframework.kafka.listener.RecordInterceptor;
 import org.springframework.kafka.support.Acknowledgment;
 import org.springframework.scheduling.TaskScheduler;
 import org.springframework.scheduling.annotation.Async;
@@ -71,6 +75,45 @@ class RejectedListenersTest {
     @MethodSource("listeners")
     void startFailsAndNamesTheCause(Class<?> listener, String cause) {
         assertRejected(application.withBean(listener), cause);
+    }
+
+    static Stream<Arguments> ungroupable() {
+        return Stream.of(
+                Arguments.of(Grouping.class, "records=0", "from 1 to 1000, not '0'"),
+                Arguments.of(Grouping.class, "records=1001", "from 1 to 1000, not '1001'"),
+                Arguments.of(Grouping.class, "other=rowlock.inbox=true", "without an inbox"),
+                Arguments.of(Grouping.class, "other=rowlock.exactly-once=false", "only an exactly-once listener"),
+                Arguments.of(Grouping.class, "spring.kafka.listener.type=batch", "a batch already has one transaction"),
+                Arguments.of(Intercepted.class, "records=2", "RecordInterceptor would run inside"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("ungroupable")
+    void recordsAreNotGroupedUnsafely(Class<?> listener, String property, String cause) {
+        application
+                .withBean(listener)
+                .withPropertyValues(property)
+                .run(context -> assertThat(context)
+                        .getFailure()
+                        .hasStackTraceContaining("cannot use rowlock.records-per-transaction")
+                        .hasStackTraceContaining(cause));
+    }
+
+    static class Grouping {
+        @KafkaListener(
+                groupId = "g",
+                topics = "t",
+                properties = {"rowlock.records-per-transaction=${records:1000}", "${other:a=b}"})
+        @Transactional
+        public void on(List<String> value) {}
+    }
+
+    static class Intercepted extends Grouping implements RecordInterceptor<Object, Object> {
+        @Override
+        public ConsumerRecord<Object, Object> intercept(
+                ConsumerRecord<Object, Object> record, Consumer<Object, Object> consumer) {
+            return record;
+        }
     }
 
     @Test

@@ -1,27 +1,38 @@
-package io.rowlock.connector.sql;
+package io.rowlock.positions;
 
-import io.rowlock.positions.SqlFailures;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.function.LongSupplier;
 
-/** The number of records that a channel's next transaction may have. It falls while groups fail. Thread-safe. */
+/** The number of records that a consumer's next transaction may have, and its time. The number falls while groups fail. Thread-safe. */
 public final class GroupLimit {
 
     private static final System.Logger LOG = System.getLogger(GroupLimit.class.getName());
 
     /** The highest value of {@code records-per-transaction}. */
-    static final int RECORDS_MAX = 1_000;
+    public static final int RECORDS_MAX = 1_000;
 
     /** Two instances that lock rows in opposite orders would otherwise conflict in each group. */
-    static final Duration AFTER_CONFLICT = Duration.ofSeconds(10);
+    public static final Duration AFTER_CONFLICT = Duration.ofSeconds(10);
 
-    static final Duration AFTER_STALL = Duration.ofMinutes(10);
+    public static final Duration AFTER_STALL = Duration.ofMinutes(10);
 
     /** After this many groups in a row have failed at their second record, the method itself may be the cause. */
-    static final int EARLY_FAILURES_MAX = 5;
+    public static final int EARLY_FAILURES_MAX = 5;
 
-    private final String channel;
+    /** No record joins a transaction that is older, because its locks and its row versions would pile up. */
+    public static final Duration TIME_MAX = Duration.ofMillis(50);
+
+    public static final Duration STALL = Duration.ofSeconds(1);
+
+    /**
+     * Runs before the second record. The earlier records' locks can cause waits that single records never have. Another instance may want the same rows in the opposite
+     * order. The method may also wait for its own second connection, which PostgreSQL cannot recognize as a deadlock.
+     */
+    public static final String LIMIT_WAITS = "SELECT set_config('lock_timeout', '" + TIME_MAX.toMillis() + "', true),"
+            + " set_config('idle_in_transaction_session_timeout', '" + STALL.toMillis() + "', true)";
+
+    private final String consumer;
     private final int configured;
     private final LongSupplier clock;
 
@@ -30,13 +41,20 @@ public final class GroupLimit {
     private int earlyFailures;
     private long singlyUntilNanos;
 
-    /** @param clock supplies monotonic nanoseconds */
-    GroupLimit(String channel, int configured, LongSupplier clock) {
-        this.channel = channel;
+    /**
+     * @param consumer its name in the log, such as "Channel payments"
+     * @param clock supplies monotonic nanoseconds
+     */
+    public GroupLimit(String consumer, int configured, LongSupplier clock) {
+        this.consumer = consumer;
         this.configured = configured;
         this.clock = clock;
         this.records = configured;
         this.singlyUntilNanos = clock.getAsLong();
+    }
+
+    public int configured() {
+        return configured;
     }
 
     public synchronized int records() {
@@ -50,7 +68,7 @@ public final class GroupLimit {
     }
 
     /** A commit has failed, and no record is known to be the cause. */
-    synchronized void onFailedCommit(int size) {
+    public synchronized void onFailedCommit(int size) {
         records = Math.max(1, size / 2);
     }
 
@@ -58,7 +76,7 @@ public final class GroupLimit {
      * @param size the number of records that have begun
      * @param hasStalled whether PostgreSQL may have ended the session, because the method sent it nothing for too long
      */
-    synchronized void onFailure(int size, Throwable failure, boolean hasStalled) {
+    public synchronized void onFailure(int size, Throwable failure, boolean hasStalled) {
         earlyFailures = size == 2 ? earlyFailures + 1 : 0;
         if (SqlFailures.isTransient(failure) && hasStalled) {
             runSingly(AFTER_STALL, "its method has waited for over 1 s, perhaps for an earlier record's lock", failure);
@@ -73,14 +91,14 @@ public final class GroupLimit {
         singlyUntilNanos = clock.getAsLong() + time.toNanos();
         LOG.log(
                 Level.WARNING,
-                "Channel {0} commits each record alone for {1,number,#} s, because {2}: {3}",
-                channel,
+                "{0} commits each record alone for {1,number,#} s, because {2}: {3}",
+                consumer,
                 time.toSeconds(),
                 reason,
                 SqlFailures.of(failure));
     }
 
-    long nanos() {
+    public long nanos() {
         return clock.getAsLong();
     }
 }
