@@ -10,6 +10,7 @@ import io.rowlock.bench.comparison.Tuning;
 import io.rowlock.bench.failover.DamageBenchmark;
 import io.rowlock.bench.failover.FailoverBenchmark;
 import io.rowlock.bench.failover.SickDiskBenchmark;
+import io.rowlock.bench.interfaces.InterfacesBenchmark;
 import io.rowlock.bench.latency.LatencyBenchmark;
 import io.rowlock.bench.latency.VolumeBenchmark;
 import io.rowlock.bench.link.LinkBenchmark;
@@ -18,6 +19,7 @@ import io.rowlock.bench.outbox.OutboxBenchmark;
 import io.rowlock.bench.outbox.ScheduleBenchmark;
 import io.rowlock.bench.outbox.TableBenchmark;
 import io.rowlock.bench.queue.QueueBenchmark;
+import io.rowlock.bench.release.ExactlyOnceBenchmark;
 import io.rowlock.bench.release.ReleaseBenchmark;
 import io.rowlock.bench.report.ResultsPage;
 import io.rowlock.bench.retained.TerabytesBenchmark;
@@ -54,6 +56,8 @@ public final class Bench {
                 case "topic-restore" -> TopicRestoreBenchmark.run(rest);
                 case "bucket" -> BucketBenchmark.run(rest);
                 case "cluster" -> ClusterBenchmark.run(rest);
+                case "exactly-once" -> ExactlyOnceBenchmark.run(rest);
+                case "interfaces" -> InterfacesBenchmark.run();
                 case "failover" -> FailoverBenchmark.run(rest);
                 case "latency" -> LatencyBenchmark.run(rest);
                 case "volume" -> VolumeBenchmark.run(rest);
@@ -93,6 +97,8 @@ public final class Bench {
                 LatencyBenchmark.USAGE,
                 VolumeBenchmark.USAGE,
                 ReleaseBenchmark.USAGE,
+                ExactlyOnceBenchmark.USAGE,
+                InterfacesBenchmark.USAGE,
                 Tuning.USAGE,
                 FailoverBenchmark.USAGE,
                 ClusterBenchmark.USAGE,

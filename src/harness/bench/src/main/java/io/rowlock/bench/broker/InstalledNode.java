@@ -48,11 +48,19 @@ public final class InstalledNode extends ServerProcess {
                 postgres);
     }
 
-    /** Installs a build as its archive does, and runs it with the launcher on the current Java. */
+    /** Runs a build with its archive's launcher on the current Java. */
     public static InstalledNode archive(Path home, Build build, PostgresAccess postgres) {
+        List<String> program = List.of(
+                "env",
+                "JAVA_HOME=" + System.getProperty("java.home"),
+                "sh",
+                install(home, build).toString());
+        return new InstalledNode(home, () -> program, "--", List.of(), postgres);
+    }
+
+    /** Installs a build as its archive does, and returns the launcher. */
+    public static Path install(Path home, Build build) {
         Path launcher = home.resolve("archive/bin/rowlock");
-        List<String> program =
-                List.of("env", "JAVA_HOME=" + System.getProperty("java.home"), "sh", launcher.toString());
         try {
             Files.createDirectories(launcher.resolveSibling(""));
             Files.writeString(launcher, build.launcher().get());
@@ -60,7 +68,7 @@ public final class InstalledNode extends ServerProcess {
             throw new UncheckedIOException("cannot write " + launcher, e);
         }
         copyTree(build.node().resolveSibling(""), home.resolve("archive/lib"));
-        return new InstalledNode(home, () -> program, "--", List.of(), postgres);
+        return launcher;
     }
 
     public static InstalledNode nativeExecutable(Path home, Path executable, PostgresAccess postgres) {

@@ -46,7 +46,7 @@ public final class InboxBenchmark {
             "--stuck-records",
             0.0);
 
-    /** The nodes fill an inbox no faster. */
+    /** An inbox holds no more, and the workers here take fewer in a second. */
     private static final int RECORDS_PER_SECOND_MAX = 10_000;
 
     private record Case(int workers, int workMillis, boolean hasFailingKeys, boolean hasSnapshot, int stuckRecords) {}

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import io.rowlock.bench.comparison.SideBySide;
 import io.rowlock.systemtest.process.RunningCommand;
 import io.rowlock.systemtest.process.ServerProcess;
+import io.rowlock.testkit.wait.Wait;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -13,6 +14,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Future;
+import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -41,17 +43,16 @@ final class Service implements AutoCloseable {
     private final Consumer<byte[], byte[]> consumer;
     private final BitSet received = new BitSet();
     private RunningCommand process;
-    private int badEvery;
+    private ServiceMode mode;
     private int sent;
     private long lastReceiptNanos = System.nanoTime();
-    private double lastLatencyMillis;
+    private long lastBookingNanos;
 
-    /** @param unusedChannels those of the other connector, such as {@code incoming.payments} */
-    Service(Pipeline pipeline, Path jar, List<String> unusedChannels) throws SQLException {
+    Service(Pipeline pipeline, Path jar, ServiceMode mode) throws SQLException {
+        this.mode = mode;
         this.pipeline = pipeline;
         Pipeline.execute(pipeline.database(), TABLES);
         command.add("-Xmx1g");
-        unusedChannels.forEach(channel -> command.add("-Dmp.messaging." + channel + ".enabled=false"));
         command.addAll(List.of(
                 "-Dkafka.bootstrap.servers=" + pipeline.bootstrap(),
                 "-Dquarkus.datasource.jdbc.url=" + pipeline.database().url(),
@@ -61,22 +62,46 @@ final class Service implements AutoCloseable {
         producer = new KafkaProducer<>(
                 Map.of("bootstrap.servers", pipeline.bootstrap()), new StringSerializer(), new StringSerializer());
         consumer = pipeline.consumer(RECEIPTS);
-        process = RunningCommand.start(command);
+        process = start();
     }
 
-    /** @param newBadEvery one in this many payments fails, and becomes a dead letter. With 0, none does */
-    void restartWithGroups(int newBadEvery) {
-        badEvery = newBadEvery;
-        process.stop();
-        List<String> grouped = new ArrayList<>(command);
-        grouped.addAll(
-                1,
-                List.of(
-                        "-Dmp.messaging.incoming.payments.records-per-transaction=64",
-                        "-Dmp.messaging.incoming.payments.failure-strategy=dead-letter-queue",
-                        "-Dbilling.bad-every=" + badEvery));
-        process = RunningCommand.start(grouped);
+    private RunningCommand start() {
+        List<String> inMode = new ArrayList<>(command);
+        inMode.addAll(1, mode.jvmOptions());
+        return RunningCommand.start(inMode);
+    }
+
+    /** Restarts the service if it has another mode, and waits until it works. */
+    void switchTo(ServiceMode wanted) {
+        if (!wanted.equals(mode)) {
+            process.stop();
+            mode = wanted;
+            process = start();
+        }
         book(2);
+    }
+
+    /** Starts a second instance and kills the first. Returns the seconds until payments in all partitions have their receipts. */
+    double takeOver() {
+        RunningCommand second = start();
+        try (RunningCommand first = process;
+                Admin admin = Admin.create(Map.of("bootstrap.servers", pipeline.bootstrap()))) {
+            process = second;
+            Wait.await("both instances have partitions")
+                    .pollInterval(Duration.ofSeconds(1))
+                    .until(() -> admin.describeConsumerGroups(List.of("billing")).all().get().values().stream()
+                                    .flatMap(group -> group.members().stream())
+                                    .filter(member -> !member.assignment()
+                                            .topicPartitions()
+                                            .isEmpty())
+                                    .count()
+                            == 2);
+            book(100);
+            long begin = System.nanoTime();
+            first.kill();
+            book(100);
+            return (System.nanoTime() - begin) / 1e9;
+        }
     }
 
     long pid() {
@@ -86,7 +111,7 @@ final class Service implements AutoCloseable {
     /** Sends payments at once, and returns when all have their receipts. */
     void book(int payments) {
         for (int i = 0; i < payments; i++) {
-            received.set(sent, badEvery > 0 && (FIRST_NUMBER + sent) % badEvery == 0);
+            received.set(sent, mode.badEvery() > 0 && (FIRST_NUMBER + sent) % mode.badEvery() == 0);
             String number = Long.toString(FIRST_NUMBER + sent++);
             Future<?> unused = producer.send(new ProducerRecord<>(PAYMENTS, number, "%-256s".formatted(number)));
         }
@@ -110,19 +135,31 @@ final class Service implements AutoCloseable {
         }
         received.set(index);
         lastReceiptNanos = now;
-        lastLatencyMillis = (now - Long.parseLong(fields[1])) / 1e6;
+        lastBookingNanos = Long.parseLong(fields[1]);
     }
 
     /** Books one payment after a time without any, and returns the milliseconds from the end of the method to its receipt. */
     double latencyAfter(Duration quiet) {
+        awaitQuiet(quiet);
+        book(1);
+        return (lastReceiptNanos - lastBookingNanos) / 1e6;
+    }
+
+    /** Like {@link #latencyAfter}, from the payment's send to the end of the method. */
+    double deliveryAfter(Duration quiet) {
+        awaitQuiet(quiet);
+        long begin = System.nanoTime();
+        book(1);
+        return (lastBookingNanos - begin) / 1e6;
+    }
+
+    private void awaitQuiet(Duration quiet) {
         SideBySide.sleep(Math.max(
                 0, quiet.minusNanos(System.nanoTime() - lastReceiptNanos).toMillis()));
         // A consumer that has not polled for a while has no fetch waiting in the broker.
         if (!consumer.poll(Duration.ofMillis(100)).isEmpty()) {
             throw new IllegalStateException(pipeline.name() + " delivered a receipt without a payment");
         }
-        book(1);
-        return lastLatencyMillis;
     }
 
     @Override

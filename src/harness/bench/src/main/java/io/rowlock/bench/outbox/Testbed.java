@@ -2,6 +2,7 @@ package io.rowlock.bench.outbox;
 
 import io.rowlock.bench.broker.BenchTarget;
 import io.rowlock.bench.broker.Build;
+import io.rowlock.bench.broker.Distance;
 import io.rowlock.bench.measure.CpuTime;
 import io.rowlock.systemtest.process.DebeziumPlugin;
 import io.rowlock.systemtest.process.KafkaTool;
@@ -26,6 +27,9 @@ import java.util.stream.Stream;
 
 /** Starts one PostgreSQL and the pipelines on it, and stops them all. */
 final class Testbed implements AutoCloseable {
+    /** A topic for single records. */
+    static final String PROBES = "probes";
+
     /** The columns that the outbox event router expects. The publication leaves out the deletes. */
     private static final String DEBEZIUM_SCHEMA = """
             CREATE TABLE outbox (id bigint PRIMARY KEY, aggregatetype text NOT NULL, aggregateid text NOT NULL, payload text);
@@ -69,11 +73,39 @@ final class Testbed implements AutoCloseable {
     private final LogicalPostgres postgres;
     private final int partitions;
 
+    /** The port at which everything reaches PostgreSQL. */
+    private final int port;
+
     Testbed(int partitions) throws IOException {
+        this(partitions, false);
+    }
+
+    /** @param isDistant whether PostgreSQL is a round trip of 1 ms away, and has a synchronous standby */
+    Testbed(int partitions, boolean isDistant) throws IOException {
         this.partitions = partitions;
         ServerProcess.deleteTree(home);
         postgres = new LogicalPostgres(home.resolve("postgres"));
         closers.push(postgres::close);
+        port = isDistant ? addDistance() : postgres.port();
+    }
+
+    private int addDistance() throws IOException {
+        Distance distance = new Distance();
+        closers.push(distance::close);
+        int distant = distance.addStandby(home.resolve("postgres"), postgres.port());
+        PostgresAccess admin = postgres.createDatabase("admin");
+        try {
+            Pipeline.execute(admin, "ALTER SYSTEM SET synchronous_standby_names = walreceiver");
+            Pipeline.execute(admin, "SELECT pg_reload_conf()");
+        } catch (SQLException e) {
+            throw new IOException("Cannot make the standby synchronous", e);
+        }
+        return distant;
+    }
+
+    private PostgresAccess createDatabase(String name) {
+        PostgresAccess near = postgres.createDatabase(name);
+        return new PostgresAccess(near.url().replace(":" + postgres.port(), ":" + port), near.user(), near.password());
     }
 
     /** Starts a node with default settings, which relays from an attached database. */
@@ -83,11 +115,11 @@ final class Testbed implements AutoCloseable {
 
     Pipeline rowlock(Build build) {
         List<String> databases = List.of("shop_" + build.id(), "cluster_" + build.id());
-        PostgresAccess shop = postgres.createDatabase(databases.get(0));
+        PostgresAccess shop = createDatabase(databases.get(0));
         RowlockProcess node = RowlockProcess.in(
                 home.resolve(build.id()),
                 BenchTarget.HEAP,
-                postgres.createDatabase(databases.get(1)).nodeSettings());
+                createDatabase(databases.get(1)).nodeSettings());
         node.useJar(build.node());
         closers.push(node::close);
         node.run("install-sql", shop.url(), "--username", shop.user()).expectSuccess();
@@ -108,7 +140,7 @@ final class Testbed implements AutoCloseable {
     }
 
     private void createTopics(BenchTarget broker) {
-        Stream.of(Pipeline.TOPIC, Service.PAYMENTS, Service.RECEIPTS)
+        Stream.of(Pipeline.TOPIC, Service.PAYMENTS, Service.RECEIPTS, PROBES)
                 .forEach(topic -> broker.createTopic(topic, partitions));
     }
 
@@ -118,7 +150,7 @@ final class Testbed implements AutoCloseable {
 
     /** Starts Kafka and a Connect worker. A transaction deletes the rows that it has inserted, so the table does not grow. */
     Pipeline debezium() throws IOException, SQLException {
-        PostgresAccess database = postgres.createDatabase("debezium");
+        PostgresAccess database = createDatabase("debezium");
         Pipeline.execute(database, DEBEZIUM_SCHEMA);
         BenchTarget kafka = BenchTarget.kafka("outbox");
         closers.push(kafka::close);
@@ -127,8 +159,7 @@ final class Testbed implements AutoCloseable {
                 home.resolve("worker.properties"),
                 WORKER.formatted(kafka.bootstrap(), FreePorts.take(), DebeziumPlugin.path(), home.resolve("offsets")));
         Path connector = Files.writeString(
-                home.resolve("connector.properties"),
-                CONNECTOR.formatted(postgres.port(), database.user(), database.password()));
+                home.resolve("connector.properties"), CONNECTOR.formatted(port, database.user(), database.password()));
         RunningCommand connect = RunningCommand.start(KafkaTool.command(
                 BenchTarget.HEAP,
                 ProjectLayout.kafkaClassPath(),
@@ -139,7 +170,9 @@ final class Testbed implements AutoCloseable {
             if (!connect.isAlive() || connect.errLines().stream().anyMatch(line -> line.contains(" ERROR "))) {
                 throw new IllegalStateException("Kafka Connect failed: " + connect);
             }
-            return !Pipeline.numbers(database, "SELECT pid FROM pg_stat_replication WHERE state = 'streaming'")
+            return !Pipeline.numbers(
+                            database,
+                            "SELECT pid FROM pg_stat_replication WHERE state = 'streaming' AND application_name <> 'walreceiver'")
                     .isEmpty();
         });
         return new Pipeline(

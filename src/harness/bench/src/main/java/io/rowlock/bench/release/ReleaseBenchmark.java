@@ -4,14 +4,12 @@ import io.rowlock.bench.broker.Build;
 import io.rowlock.bench.bucket.BucketContenders;
 import io.rowlock.bench.machine.WarmMemory;
 import io.rowlock.bench.outbox.SqlContenders;
-import io.rowlock.bench.report.ResultsPage;
 import io.rowlock.bench.startup.ArchiveStart;
 import io.rowlock.testkit.project.Release;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 
@@ -19,12 +17,12 @@ import java.util.Set;
 public final class ReleaseBenchmark {
 
     public static final String USAGE = """
-            release [work]... compares this build with the previous release and with Kafka, in about 20 minutes.
+            release [work]... compares this build with the previous release and with Kafka, in about 15 minutes.
                               The default is all of %s
               --minio         uses MinIO for the bucket, instead of SeaweedFS
               --no-previous   leaves out the previous release
               --profile       prints this build's CPU profiles for each kind of work
-            """.formatted(List.of(Work.values()));
+            """.formatted(Work.OF_RELEASE);
 
     /** Covers the heaps, and the page cache of a run. */
     private static final long WARM_MEBIBYTES = 5_120;
@@ -44,9 +42,7 @@ public final class ReleaseBenchmark {
         boolean profiles = names.remove("--profile");
         boolean confirmsCrc = names.remove("--minio");
         boolean withPrevious = !names.remove("--no-previous");
-        Set<Work> selected = names.isEmpty()
-                ? EnumSet.allOf(Work.class)
-                : EnumSet.copyOf(names.stream().map(Work::named).toList());
+        Set<Work> selected = Work.select(names, Work.OF_RELEASE);
         ReleaseBenchmark benchmark = new ReleaseBenchmark(
                 selected,
                 withPrevious ? List.of(Build.packaged(), Build.of(Release.newest())) : List.of(Build.packaged()),
@@ -73,13 +69,10 @@ public final class ReleaseBenchmark {
     }
 
     private void measureSql() throws IOException, SQLException {
-        if (Collections.disjoint(selected, Set.of(Work.SERVICE, Work.GROUPED, Work.RELAY, Work.QUIET))) {
+        if (Collections.disjoint(selected, Set.of(Work.RELAY, Work.QUIET))) {
             return;
         }
-        try (SqlContenders sql = new SqlContenders(builds)) {
-            if (selected.contains(Work.SERVICE)) {
-                turns.compare(Work.SERVICE, ResultsPage.SERVICE, SqlContenders.SERVICE_MEASURES, sql.services(), 6, 3);
-            }
+        try (SqlContenders sql = new SqlContenders(builds, false)) {
             if (selected.contains(Work.RELAY)) {
                 String title = "from a SQL commit to the consumer, at 1,000 records/s";
                 turns.compare(Work.RELAY, title, SqlContenders.RELAY_MEASURES, sql.relays(), 3, 5);
@@ -87,18 +80,6 @@ public final class ReleaseBenchmark {
             if (selected.contains(Work.QUIET)) {
                 String title = "from the service to the consumer, after a quiet minute";
                 turns.compare(Work.QUIET, title, SqlContenders.QUIET_MEASURES, sql.quietServices(), 0, 2);
-            }
-            if (selected.contains(Work.GROUPED)) {
-                List<String> measures = SqlContenders.SERVICE_MEASURES;
-                turns.compare(
-                        Work.GROUPED,
-                        "the same with 64 records per transaction",
-                        measures,
-                        sql.groupedServices(0),
-                        6,
-                        3);
-                turns.compare(
-                        Work.GROUPED, "the same with 1 bad record in 100", measures, sql.groupedServices(100), 4, 3);
             }
         }
     }

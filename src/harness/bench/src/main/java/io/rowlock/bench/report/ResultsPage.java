@@ -29,6 +29,8 @@ public final class ResultsPage {
     /** The title of the service's rows, of which the README has one. */
     public static final String SERVICE = "an exactly-once Quarkus service";
 
+    public static final String GROUPED = "the same with `records-per-transaction=64`";
+
     private ResultsPage() {}
 
     /** Regenerates the tables and the plot of the stored runs. */
@@ -58,6 +60,11 @@ public final class ResultsPage {
                                 SERVICE,
                                 median(page, SERVICE + " | records", 3),
                                 median(page, SERVICE + " | records", 4))
+                + "| %s | records per second | higher | %s | %s |\n"
+                        .formatted(
+                                GROUPED,
+                                median(page, GROUPED + " | records", 3),
+                                median(page, GROUPED + " | records", 4))
                 + "| failover after `kill -9` of 1 of 3 nodes | until records are acknowledged, ms | lower | %s | %s |\n"
                         .formatted(median(page, "Rowlock, kill -9", 5), median(page, "Apache Kafka, kill -9", 5));
         files.put(README, new GeneratedParts(README).with(Map.of("headline", headline)));

@@ -1,22 +1,20 @@
 package io.rowlock.bench.service;
 
 import io.rowlock.bench.broker.BenchTarget;
+import io.rowlock.bench.broker.Distance;
 import io.rowlock.bench.cli.NumberOptions;
 import io.rowlock.bench.comparison.LoadComparison;
 import io.rowlock.bench.transaction.SmallTransactions;
 import io.rowlock.systemtest.process.InstalledPostgres;
 import io.rowlock.systemtest.process.KafkaCluster;
 import io.rowlock.systemtest.process.KafkaProcess;
-import io.rowlock.systemtest.process.Link;
 import io.rowlock.systemtest.process.PostgresAccess;
 import io.rowlock.systemtest.process.RowlockProcess;
 import io.rowlock.systemtest.process.ServerProcess;
-import io.rowlock.systemtest.process.TcpProxy;
 import io.rowlock.testkit.port.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -36,11 +34,11 @@ public final class DistanceBenchmark implements AutoCloseable {
     private static final int NODES = 3;
     private static final int CLIENTS = 8;
     private static final int RUNS = 5;
-    private static final Duration ONE_WAY = Duration.ofNanos(500_000);
     private static final Map<String, String> MIN_ISR = Map.of("min.insync.replicas", "2");
-    private static final String LOOPBACK = "127.0.0.1";
+    private static final String LOOPBACK = Distance.LOOPBACK;
 
     private final Path home = BenchTarget.freshHome("distance");
+    private final Distance distance = new Distance();
     private final Deque<Runnable> stops = new ArrayDeque<>();
 
     private DistanceBenchmark() {}
@@ -68,41 +66,14 @@ public final class DistanceBenchmark implements AutoCloseable {
         }
     }
 
-    /** Returns a port that leads to this one with the delay. */
-    private int delayed(int port) {
-        Link link = new Link();
-        link.delay(ONE_WAY);
-        TcpProxy proxy = new TcpProxy(() -> port, from -> link);
-        stops.push(proxy::close);
-        return proxy.port();
-    }
-
     /** Returns the delayed port of the primary. */
     private int startPostgres(Path primary) throws IOException {
         InstalledPostgres programs = new InstalledPostgres(home);
-        Path standby = home.resolve("standby");
         int port = FreePorts.take();
-        int distant = delayed(port);
         programs.initialize(primary);
         programs.start(primary, port, "synchronous_standby_names=walreceiver");
         stops.push(() -> programs.abort(primary));
-        programs.run(
-                "pg_basebackup",
-                "-h",
-                LOOPBACK,
-                "-p",
-                Integer.toString(port),
-                "-U",
-                InstalledPostgres.USER,
-                "-D",
-                standby.toString(),
-                "-R");
-        programs.start(
-                standby,
-                FreePorts.take(),
-                "primary_conninfo=postgresql://" + InstalledPostgres.USER + "@" + LOOPBACK + ":" + distant);
-        stops.push(() -> programs.abort(standby));
-        return distant;
+        return distance.addStandby(home, port);
     }
 
     private BenchTarget rowlock(int connections) throws IOException {
@@ -118,7 +89,7 @@ public final class DistanceBenchmark implements AutoCloseable {
                     RowlockProcess.in(home.resolve("node-" + id), BenchTarget.HEAP, postgres.nodeSettings());
             node.set("rowlock.node-id", Integer.toString(id));
             node.set("rowlock.listeners.peer.port", Integer.toString(peerPort));
-            node.set("rowlock.listeners.peer.advertised-port", Integer.toString(delayed(peerPort)));
+            node.set("rowlock.listeners.peer.advertised-port", Integer.toString(distance.delayed(peerPort)));
             node.set("quarkus.datasource.coordinator.jdbc.max-size", Integer.toString(connections));
             nodes.add(node);
         }
@@ -145,7 +116,7 @@ public final class DistanceBenchmark implements AutoCloseable {
             node.addListener("PEER://" + LOOPBACK + ":" + peerPort);
             node.set(
                     "advertised.listeners",
-                    "PLAINTEXT://" + node.bootstrap() + ",PEER://" + LOOPBACK + ":" + delayed(peerPort));
+                    "PLAINTEXT://" + node.bootstrap() + ",PEER://" + LOOPBACK + ":" + distance.delayed(peerPort));
         }
         return started("Kafka", nodes, Optional.empty());
     }
@@ -162,5 +133,6 @@ public final class DistanceBenchmark implements AutoCloseable {
     @Override
     public void close() {
         stops.forEach(Runnable::run);
+        distance.close();
     }
 }
