@@ -56,8 +56,9 @@ public final class JdbcOutboxSource implements OutboxSource {
             "?, pg_catalog.array_append(?::bigint[], rowlock.outbox_first_id(" + CURSOR + "))";
     private static final String READ_FROM = OutboxRows.selectLeading(
             "SELECT *, ordinality AS n FROM rowlock.outbox_read_from(" + LANE_STARTS + ", ?, ?) WITH ORDINALITY");
-    private static final String READ_OTHERS = OutboxRows.selectLeading(
-            "SELECT *, ordinality AS n FROM rowlock.outbox_read_others(?, " + CURSOR + ", ?, ?, ?, ?) WITH ORDINALITY");
+    private static final String READ_OTHERS =
+            OutboxRows.selectLeading("SELECT *, ordinality AS n FROM rowlock.outbox_read_others(?, ?, ?, " + CURSOR
+                    + ", ?, ?, ?, ?) WITH ORDINALITY");
     private static final String POLL = "SELECT has_rows, next_due_ms, has_sinks, '' FROM rowlock.outbox_poll(?, ?)";
     private static final String POLL_RESULT =
             "SELECT has_rows, next_due_ms, ? OR EXISTS (SELECT FROM rowlock.sink WHERE active), pg_catalog.left(next_cursor, 1000000) FROM ";
@@ -247,15 +248,18 @@ public final class JdbcOutboxSource implements OutboxSource {
     }
 
     @Override
-    public CompletionStage<List<OutboxRow>> readOthers(Set<String> topics, int rowsMax, int bytesMax) {
+    public CompletionStage<Others> readOthers(List<PartitionId> lanes, Set<String> topics, int rowsMax, int bytesMax) {
         if (!hasLatestSql) {
-            return CompletableFuture.completedFuture(List.of());
+            // A plain read is correct too, and only passes no backlog.
+            return read(lanes, rowsMax, bytesMax).thenApply(rows -> new Others(rows, Long.MAX_VALUE));
         }
         OtherTopicsSearch search = live.others;
         String cursor = live.cursor;
         long endId = search.beginStep(topics, cursor, live.headId, rowsMax);
         Object[] parameters = {
             READ_MEMORY_MAX,
+            texts(lanes, OutboxRows::laneOf),
+            live.firstIds(lanes),
             topics.toArray(String[]::new),
             search.cursor,
             search.firstId,
@@ -266,8 +270,9 @@ public final class JdbcOutboxSource implements OutboxSource {
         };
         return connections.call(connection -> {
             List<OutboxRow> rows = query(connection, READ_OTHERS, this::toRow, parameters);
+            live.onLanesRead(rows);
             search.endStep(rows, cursor);
-            return rows;
+            return new Others(rows, endId);
         });
     }
 

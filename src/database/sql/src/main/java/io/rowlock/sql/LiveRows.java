@@ -40,6 +40,11 @@ final class LiveRows {
     }
 
     void onRead(List<OutboxRow> rows) {
+        onLanesRead(rows);
+        rows.stream().filter(row -> row.lane() == null).findFirst().ifPresent(row -> headId = row.id());
+    }
+
+    void onLanesRead(List<OutboxRow> rows) {
         PartitionId previous = null;
         for (OutboxRow row : rows) {
             PartitionId lane = row.lane();
@@ -48,7 +53,6 @@ final class LiveRows {
             }
             previous = lane;
         }
-        rows.stream().filter(row -> row.lane() == null).findFirst().ifPresent(row -> headId = row.id());
     }
 
     void onWritten(OutboxChanges changes) {

@@ -1,7 +1,9 @@
 package io.rowlock.sql;
 
 import io.rowlock.broker.outbox.source.OutboxRow;
+import io.rowlock.broker.outbox.source.OutboxSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -40,8 +42,13 @@ final class OtherTopicsSearch {
     }
 
     /** @param cursorBefore one from before the step */
-    void endStep(List<OutboxRow> found, String cursorBefore) {
-        cursor = cursorBefore;
-        firstId = found.isEmpty() ? endId : found.get(0).id();
+    void endStep(List<OutboxRow> rows, String cursorBefore) {
+        Optional<OutboxRow> first =
+                rows.stream().filter(row -> row.lane() == null).findFirst();
+        // The lanes may have used up the result's memory.
+        if (first.isPresent() || OutboxRow.memoryBytes(rows) < OutboxSource.READ_MEMORY_MAX) {
+            cursor = cursorBefore;
+            firstId = first.map(OutboxRow::id).orElse(endId);
+        }
     }
 }

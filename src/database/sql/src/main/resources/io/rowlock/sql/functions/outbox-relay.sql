@@ -205,9 +205,10 @@ BEGIN
 END
 $$;
 
--- The first rows of the main queue below end_id that have none of these topics. The cursor's snapshot has no such row below first_id.
+-- Like outbox_read_from for the lanes, followed by the first rows of the main queue below end_id that have none of these topics.
+-- The cursor's snapshot has no such row below first_id.
 CREATE OR REPLACE FUNCTION rowlock.outbox_read_others(
-    topics text[], c rowlock.outbox_cursor, first_id bigint, end_id bigint, rows_max integer, bytes_max integer)
+    lanes text[], first_ids bigint[], topics text[], c rowlock.outbox_cursor, first_id bigint, end_id bigint, rows_max integer, bytes_max integer)
 RETURNS SETOF rowlock.outbox
 LANGUAGE plpgsql STABLE SET search_path = pg_catalog, pg_temp SET enable_seqscan = off SET enable_bitmapscan = off SET jit = off
 SET plan_cache_mode = force_generic_plan AS $$
@@ -215,6 +216,7 @@ DECLARE
     next_row rowlock.outbox;
     bytes bigint := 0;
 BEGIN
+    RETURN QUERY SELECT * FROM rowlock.outbox_read_from(lanes, first_ids, rows_max, bytes_max);
     c.first_id := greatest(c.first_id, first_id);
     first_id := rowlock.outbox_first_id(c);
     FOR next_row IN

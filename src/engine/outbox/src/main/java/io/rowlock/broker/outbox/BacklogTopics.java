@@ -23,18 +23,18 @@ final class BacklogTopics {
     private final Map<String, Double> filledReads = new TreeMap<>();
     private boolean hasReadOthers;
 
-    /** The topics that the next round leaves out. If there are none, it reads the head of the queue. */
-    Set<String> nextLeftOut() {
-        Set<String> topics = new TreeSet<>();
-        if (!hasReadOthers) {
-            filledReads.forEach((topic, reads) -> {
-                if (reads >= READS) {
-                    topics.add(topic);
-                }
-            });
-        }
-        hasReadOthers = !topics.isEmpty();
-        return topics;
+    /** The topics that have a backlog. */
+    Set<String> topics() {
+        return filledReads.entrySet().stream()
+                .filter(each -> each.getValue() >= READS)
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** Returns whether the next read is for the other topics, and not for the head of the queue. */
+    boolean beginRead() {
+        hasReadOthers = !hasReadOthers && !topics().isEmpty();
+        return hasReadOthers;
     }
 
     /** Call it with the main queue's rows of each read. */

@@ -76,11 +76,12 @@ final class BatchPlan {
      *
      * @param readToEnd the lanes that have no other rows
      * @param isMainCut whether the main queue may have further rows
+     * @param endId the main queue was not searched from this id on
      * @return the lanes of these partitions
      */
-    Set<RelayPartition> route(List<OutboxRow> rows, Collection<PartitionId> readToEnd, boolean isMainCut) {
+    Set<RelayPartition> route(List<OutboxRow> rows, Collection<PartitionId> readToEnd, boolean isMainCut, long endId) {
         drained.addAll(readToEnd);
-        for (OutboxRow row : withoutOvertakers(rows, isMainCut)) {
+        for (OutboxRow row : withoutOvertakers(rows, isMainCut, endId)) {
             if (waitsForParked(row)) {
                 continue;
             }
@@ -107,7 +108,7 @@ final class BatchPlan {
      * A row is parked, and a later row of its key is still unread in the partition's lane. After a retry, the first row is in the main
      * queue, which is sent after the lane. So a lane's read ends before a row whose key may have an earlier one in the main queue.
      */
-    private List<OutboxRow> withoutOvertakers(List<OutboxRow> rows, boolean isMainCut) {
+    private List<OutboxRow> withoutOvertakers(List<OutboxRow> rows, boolean isMainCut, long endId) {
         long lastHeld = rows.stream()
                 .filter(row -> row.lane() != null)
                 .mapToLong(OutboxRow::id)
@@ -116,10 +117,10 @@ final class BatchPlan {
         List<OutboxRow> earlier = rows.stream()
                 .filter(row -> row.lane() == null && row.id() < lastHeld)
                 .toList();
-        if (earlier.isEmpty()) {
+        if (earlier.isEmpty() && lastHeld < endId) {
             return rows;
         }
-        long lastSeen = isMainCut ? rows.get(rows.size() - 1).id() : Long.MAX_VALUE;
+        long lastSeen = Math.min(isMainCut ? rows.get(rows.size() - 1).id() : Long.MAX_VALUE, endId - 1);
         Map<PartitionId, Long> firstOfKey = new HashMap<>();
         earlier.forEach(row ->
                 Optional.ofNullable(RowOrder.keyLane(row)).ifPresent(key -> firstOfKey.putIfAbsent(key, row.id())));

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -89,12 +90,13 @@ final class RelayPartitions {
     }
 
     /** Selects up to {@code limit} partitions that have held rows and can take a batch. */
-    List<PartitionId> takeReadable(int limit) {
+    List<PartitionId> takeReadable(int limit, Predicate<PartitionId> wanted) {
         long now = clock.monotonicNanos();
         List<PartitionId> readable = byId.values().stream()
                 .filter(relayPartition -> relayPartition.hasHeldRows() && relayPartition.openPosition(now) != null)
-                .limit(limit)
                 .map(relayPartition -> relayPartition.id)
+                .filter(wanted)
+                .limit(limit)
                 .toList();
         readable.forEach(id -> byId.put(id, byId.remove(id)));
         return readable;

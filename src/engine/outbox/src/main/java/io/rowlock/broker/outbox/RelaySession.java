@@ -207,9 +207,8 @@ final class RelaySession {
                 })
                 .thenCompose(returned -> write(returned).thenCompose(written -> {
                     BatchPlan plan = new BatchPlan(environment, relayPartitions, order, checked, image);
-                    Set<String> leftOut = returned.isEmpty() && hasRoom() ? backlog.nextLeftOut() : Set.of();
-                    if (!leftOut.isEmpty()) {
-                        return relayOthers(plan, leftOut);
+                    if (returned.isEmpty() && hasRoom() && backlog.beginRead()) {
+                        return relayOthers(plan);
                     }
                     // The plan must see the returned rows, and several lanes could fill a read before the main queue.
                     return pollAndRelay(plan, returned.isEmpty() ? READ_LANES_MAX : 1, expectsRows, !settled.isEmpty())
@@ -219,10 +218,18 @@ final class RelaySession {
                 }));
     }
 
-    private CompletionStage<Activity> relayOthers(BatchPlan plan, Set<String> leftOut) {
-        return source.readOthers(leftOut, pace.scale(READ_ROWS_MAX), pace.scale(READ_BYTES_MAX))
-                .thenComposeAsync(rows -> relay(plan, List.of(), rows, true), thread)
+    /** It also reads those topics' lanes, because a lane's rows are sent only as far as the read has seen the main queue. */
+    private CompletionStage<Activity> relayOthers(BatchPlan plan) {
+        Set<String> leftOut = backlog.topics();
+        List<PartitionId> lanes = relayPartitions.takeReadable(READ_LANES_MAX, lane -> !isOf(leftOut, lane));
+        return source.readOthers(lanes, leftOut, pace.scale(READ_ROWS_MAX), pace.scale(READ_BYTES_MAX))
+                .thenComposeAsync(others -> relay(plan, lanes, others.rows(), others.endId(), true), thread)
                 .thenApply(activity -> Activity.BACKLOG);
+    }
+
+    private boolean isOf(Set<String> topics, PartitionId lane) {
+        TopicInfo topic = environment.image().get().topic(lane.topicId());
+        return topic != null && topics.contains(topic.name());
     }
 
     private boolean hasRoom() {
@@ -234,7 +241,9 @@ final class RelaySession {
         boolean hasRoom = hasRoom();
         // A lane keeps its position until its rows have arrived.
         // Otherwise each slow read would be discarded.
-        List<PartitionId> readLanes = relayPartitions.takeReadable(hasRoom ? lanesMax : 0);
+        Set<String> behind = backlog.topics();
+        List<PartitionId> readLanes =
+                relayPartitions.takeReadable(hasRoom ? lanesMax : 0, lane -> behind.isEmpty() || isOf(behind, lane));
         leaders.sendInBackground(relayPartitions.toRetry(readLanes));
         if (!hasRoom) {
             return CompletableFuture.completedFuture(Activity.SOME);
@@ -263,10 +272,11 @@ final class RelaySession {
         return read.thenComposeAsync(
                 rows -> {
                     Duration time = Duration.ofNanos(environment.clock().monotonicNanos() - began);
-                    return relay(plan, readLanes, rows, settledAny).thenApply(activity -> {
-                        pace.onRead(time);
-                        return activity;
-                    });
+                    return relay(plan, readLanes, rows, Long.MAX_VALUE, settledAny)
+                            .thenApply(activity -> {
+                                pace.onRead(time);
+                                return activity;
+                            });
                 },
                 thread);
     }
@@ -282,7 +292,7 @@ final class RelaySession {
     }
 
     private CompletionStage<Activity> relay(
-            BatchPlan plan, List<PartitionId> readLanes, List<OutboxRow> rows, boolean settledAny) {
+            BatchPlan plan, List<PartitionId> readLanes, List<OutboxRow> rows, long endId, boolean settledAny) {
         Map<Optional<PartitionId>, List<OutboxRow>> parts =
                 rows.stream().collect(Collectors.groupingBy(row -> Optional.ofNullable(row.lane())));
         boolean truncated = OutboxRow.memoryBytes(rows) >= OutboxSource.READ_MEMORY_MAX;
@@ -298,7 +308,7 @@ final class RelaySession {
         // through it.
         int deferred = readToEnd.size() < readLanes.size() && isFull(main) ? main.size() / 2 : 0;
         Set<RelayPartition> targets =
-                plan.route(rows.subList(0, rows.size() - deferred), readToEnd, truncated || isFull(main));
+                plan.route(rows.subList(0, rows.size() - deferred), readToEnd, truncated || isFull(main), endId);
         boolean more = truncated
                 || Duration.ZERO.equals(polled.untilDue())
                 || parts.values().stream().anyMatch(this::isFull)

@@ -314,19 +314,21 @@ public final class SimOutbox {
             }
 
             @Override
-            public CompletionStage<List<OutboxRow>> readOthers(Set<String> topics, int rowsMax, int bytesMax) {
+            public CompletionStage<Others> readOthers(
+                    List<PartitionId> lanes, Set<String> topics, int rowsMax, int bytesMax) {
                 return call(
                         () -> {
                             List<OutboxRow> found = new ArrayList<>();
+                            lanes.forEach(lane -> readLane(lane, rowsMax, bytesMax, found));
                             readRows(
                                     row -> row.lane() == null && !topics.contains(row.topic()),
                                     rowsMax,
                                     bytesMax,
                                     found);
                             world.events.count("outbox rows that passed a backlog", found.size());
-                            return found;
+                            return new Others(found, Long.MAX_VALUE);
                         },
-                        List::stream);
+                        others -> others.rows().stream());
             }
 
             @Override

@@ -96,7 +96,7 @@ class OutboxOrderTest {
     @Test
     void otherTopicsPassABacklogInTheirOwnOrder() throws SQLException {
         OutboxDatabase database = OutboxDatabase.create(postgres.access(), "flood");
-        for (String topic : List.of("flood", "trickle")) {
+        for (String topic : List.of("flood", "trickle", "held")) {
             broker.createTopic(topic, 1);
             allow(database, AclOperation.WRITE, topic);
         }
@@ -106,13 +106,15 @@ class OutboxOrderTest {
                 "CREATE TRIGGER endless BEFORE DELETE ON rowlock.outbox FOR EACH ROW WHEN (OLD.topic = 'flood') EXECUTE FUNCTION public.keep()",
                 "CREATE FUNCTION public.rest() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN PERFORM pg_sleep(0.05); RETURN NULL; END'",
                 "CREATE TRIGGER slow AFTER DELETE ON rowlock.outbox_batch FOR EACH ROW EXECUTE FUNCTION public.rest()");
-        String waiting = "SELECT count(*) FROM rowlock.outbox WHERE topic = 'trickle'";
+        String waiting = "SELECT count(*) FROM rowlock.outbox WHERE topic <> 'flood'";
         database.run(numbers("flood", 1, 6_000));
         try (Connection late = database.application().connect();
                 Statement statement = late.createStatement()) {
             late.setAutoCommit(false);
             statement.execute(produce("trickle", "k", "early"));
-            database.run(numbers("flood", 6_001, 7_000), produce("trickle", "k", "first"));
+            database.run(numbers("flood", 6_001, 7_000), produce("trickle", "k", "first"), numbers("held", 1, 1));
+            moveToLane(database, "held");
+            database.run(numbers("held", 2, 3));
             database.attachTo(broker, "flood");
             database.await(waiting, "0");
             statement.execute(produce("trickle", "k", "last"));
@@ -122,6 +124,7 @@ class OutboxOrderTest {
         database.await(waiting, "0");
         database.own("DROP TRIGGER endless ON rowlock.outbox");
         assertThat(values("trickle", 1)).containsExactly("first", "early", "last");
+        assertThat(values("held", 1)).containsExactly("1", "2", "3");
         awaitRelayed(database);
     }
 
@@ -150,11 +153,7 @@ class OutboxOrderTest {
     void onlyTheKeyOfARejectedRecordWaits() throws SQLException {
         OutboxDatabase database = withSmallTopic("sized");
         database.run(produce("sized", "a", LARGE), produce("sized", "a", "a2"), produce("sized", "b", "b1"));
-        Uuid id = Clients.get(
-                        admin.describeTopics(List.of("sized")).topicNameValues().get("sized"))
-                .topicId();
-        database.own("UPDATE rowlock.outbox SET xact = NULL, lane = '%s:0'"
-                .formatted(new UUID(id.getMostSignificantBits(), id.getLeastSignificantBits())));
+        moveToLane(database, "sized");
         database.run(
                 produce("sized", "a", "a3"),
                 produce("sized", "c", LARGE),
@@ -233,6 +232,14 @@ class OutboxOrderTest {
         broker.createTopic(name, 1, Map.of("max.message.bytes", "200"));
         allow(database, AclOperation.WRITE, name);
         return database;
+    }
+
+    private static void moveToLane(OutboxDatabase database, String topic) {
+        Uuid id = Clients.get(
+                        admin.describeTopics(List.of(topic)).topicNameValues().get(topic))
+                .topicId();
+        database.own("UPDATE rowlock.outbox SET xact = NULL, lane = '%s:0' WHERE topic = '%s'"
+                .formatted(new UUID(id.getMostSignificantBits(), id.getLeastSignificantBits()), topic));
     }
 
     private static void raiseLimit(String topic) {

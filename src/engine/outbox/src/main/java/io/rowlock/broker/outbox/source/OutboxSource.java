@@ -55,6 +55,13 @@ public interface OutboxSource {
         public static final Poll UNSUPPORTED = new Poll(true, null, false);
     }
 
+    /**
+     * The result of {@link #readOthers}.
+     *
+     * @param endId the search of the main queue has ended before this id, and continues at the next call
+     */
+    record Others(List<OutboxRow> rows, long endId) {}
+
     /** Takes the lease and sets the token, unless another node's lease is still valid. Returns whether it did. */
     CompletionStage<Boolean> claim(String clusterId, int nodeId, long token, Duration lease);
 
@@ -84,11 +91,8 @@ public interface OutboxSource {
      */
     CompletionStage<List<OutboxRow>> read(List<PartitionId> lanes, int rowsMax, int bytesMax);
 
-    /**
-     * Returns the first rows of the main queue that have none of these topics, in id order and with the limits of {@link #read}. The
-     * source may end its search early, and continue at the next call. Call it only after a read.
-     */
-    CompletionStage<List<OutboxRow>> readOthers(Set<String> topics, int rowsMax, int bytesMax);
+    /** Like {@link #read}, without the main queue's rows of these topics. Call it only after a read. */
+    CompletionStage<Others> readOthers(List<PartitionId> lanes, Set<String> topics, int rowsMax, int bytesMax);
 
     /**
      * Applies the changes, renews the lease and increments the token. New batches are durable when it completes.
