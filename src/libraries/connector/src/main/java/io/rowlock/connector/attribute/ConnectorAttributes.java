@@ -480,9 +480,8 @@ import org.eclipse.microprofile.reactive.messaging.spi.Connector;
         type = "int",
         direction = INCOMING,
         defaultValue = "1",
-        description =
-                "With `exactly-once` or `inbox`, how many waiting records may share one transaction, up to 1000. "
-                        + "The method is still called for each, and a record never waits for others")
+        description = "With `exactly-once` or `inbox`, how many waiting records may share one transaction, up to 1000. "
+                + "The method is still called for each, and a record never waits for others")
 @ConnectorAttribute(
         name = "failure-strategy",
         type = "string",

@@ -16,7 +16,7 @@ import javax.sql.DataSource;
 public final class JdbcDatabase implements Database {
 
     private static final String NO_TRANSACTION = "25P01";
-    private static final String FAILED_TRANSACTION = "25P02";
+    static final String FAILED_TRANSACTION = "25P02";
 
     private final DataSource source;
     private final SqlRuntime runtime;

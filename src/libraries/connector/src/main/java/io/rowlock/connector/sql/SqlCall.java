@@ -108,14 +108,14 @@ final class SqlCall {
 
     /** Calls the method. The records that a batch emits are written together when it ends. */
     private @Nullable Object callBody(Callable<@Nullable Object> body) throws Exception {
-        if (!isBatch()) {
+        if (message == null || message.getMetadata(RecordClaim.Batch.class).isEmpty()) {
             return body.call();
         }
         try (OutboxBuffer buffer = OutboxBuffer.open(runtime)) {
             Object result;
             try {
                 result = body.call();
-            } catch (Exception e) {
+            } catch (Exception | Error e) {
                 // An interceptor may catch it, and the transaction then commits what the method has done so far.
                 try {
                     flush(buffer);
@@ -135,7 +135,11 @@ final class SqlCall {
                 buffer.flush();
             }
         } catch (SQLException | RuntimeException e) {
-            runtime.setRollbackOnly();
+            // An aborted transaction cannot commit, unless a retry returns to a savepoint before this attempt.
+            if (!(e instanceof SQLException rejected
+                    && JdbcDatabase.FAILED_TRANSACTION.equals(rejected.getSQLState()))) {
+                runtime.setRollbackOnly();
+            }
             throw e;
         }
     }

@@ -17,9 +17,11 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
+import javax.sql.DataSource;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.apache.kafka.clients.consumer.Consumer;
@@ -29,6 +31,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.InterruptException;
 import org.apache.kafka.common.errors.WakeupException;
 import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.datasource.SmartDataSource;
 import org.springframework.util.ReflectionUtils;
 
 /**
@@ -84,12 +87,19 @@ final class InboxConsumer implements InvocationHandler {
         this.reservations = new InboxReservations(
                 inbox,
                 1,
-                CompletableFuture.delayedExecutor(
-                        InboxReservations.HOLD_MAX.toMillis(), TimeUnit.MILLISECONDS, Runnable::run),
+                afterHold(store.dataSource()),
                 work -> CompletableFuture.supplyAsync(() -> store.commit(work)));
         this.decoder = decoder;
         this.firstStart = firstStart;
         this.isPaused = isPaused;
+    }
+
+    /** With a {@code SingleConnectionDataSource}, a release on another thread would commit the listener's transaction. */
+    private static Executor afterHold(DataSource source) {
+        return source instanceof SmartDataSource
+                ? never -> {}
+                : CompletableFuture.delayedExecutor(
+                        InboxReservations.HOLD_MAX.toMillis(), TimeUnit.MILLISECONDS, Runnable::run);
     }
 
     static InboxConsumer of(Object consumer) {

@@ -5,6 +5,7 @@ import io.rowlock.positions.PositionKey;
 import io.rowlock.positions.Positions;
 import io.rowlock.positions.Positions.RecordId;
 import java.lang.reflect.Method;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
@@ -37,13 +38,17 @@ final class RecordGroups {
         final TransactionStatus status;
         final ConsumerRecord<?, ?> first;
         final long beganNanos = System.nanoTime();
+        final List<Long> offsets = new ArrayList<>();
         long stepBeganNanos;
-        int size;
         boolean hasRunAll;
 
         Group(TransactionStatus status, ConsumerRecord<?, ?> first) {
             this.status = status;
             this.first = first;
+        }
+
+        int size() {
+            return offsets.size();
         }
     }
 
@@ -55,7 +60,7 @@ final class RecordGroups {
     /** For each record of the last poll, the next one of its partition. */
     private final Map<ConsumerRecord<?, ?>, ConsumerRecord<?, ?>> successors = new IdentityHashMap<>();
 
-    /** By partition, the offset that has failed last in a group. */
+    /** By partition, the offset that may have failed the last group. It joins no group. */
     private final Map<TopicPartition, Long> suspects = new HashMap<>();
 
     private @Nullable Group open;
@@ -89,8 +94,8 @@ final class RecordGroups {
         }
         boolean hasSucceeded = false;
         try {
-            run(group, listener);
-            if (group.size >= limit.records()
+            run(group, record, listener);
+            if (group.size() >= limit.records()
                     || System.nanoTime() - group.beganNanos >= GroupLimit.TIME_MAX.toNanos()
                     || !mayJoin(successors.get(record))) {
                 commit(group, record);
@@ -147,9 +152,10 @@ final class RecordGroups {
         return Objects.requireNonNull(positions.loaded(GroupPositions.partitionOf(record)));
     }
 
-    private void run(Group group, Runnable listener) {
+    private void run(Group group, ConsumerRecord<?, ?> record, Runnable listener) {
         group.stepBeganNanos = System.nanoTime();
-        if (++group.size == 2) {
+        group.offsets.add(record.offset());
+        if (group.size() == 2) {
             store.run(session -> session.query(GroupLimit.LIMIT_WAITS));
         }
         isInListener = true;
@@ -179,7 +185,7 @@ final class RecordGroups {
 
     private void commit(Group group, ConsumerRecord<?, ?> last) {
         group.hasRunAll = true;
-        if (group.size > 1) {
+        if (group.size() > 1) {
             Positions.allOrNone(List.of(true, advance(last, group.first.offset() + 1)));
         }
         // It is registered last, so that its check follows the application's callbacks.
@@ -194,7 +200,7 @@ final class RecordGroups {
                 if (completion == STATUS_COMMITTED) {
                     open = null;
                     position(last).passed(last.offset(), last.leaderEpoch().orElse(-1), true);
-                    limit.onCommit(group.size);
+                    limit.onCommit(group.size());
                 }
             }
         });
@@ -204,22 +210,21 @@ final class RecordGroups {
     private void blame(Group group, ConsumerRecord<?, ?> record, RuntimeException failure) {
         if (open == null) {
             LOG.warn(
-                    "A callback has failed after " + group.size + " records of group " + positions.group()
+                    "A callback has failed after " + group.size() + " records of group " + positions.group()
                             + " have committed",
                     failure);
             return;
         }
         LOG.debug(
-                "A transaction with " + group.size + " records of group " + positions.group() + " has failed", failure);
-        if (group.size > 1) {
+                "A transaction with " + group.size() + " records of group " + positions.group() + " has failed",
+                failure);
+        if (group.size() > 1) {
             limit.onFailure(
-                    group.size, failure, System.nanoTime() - group.stepBeganNanos >= GroupLimit.STALL.toNanos());
+                    group.size(), failure, System.nanoTime() - group.stepBeganNanos >= GroupLimit.STALL.toNanos());
         }
-        if (group.hasRunAll && group.size > 1) {
-            limit.onFailedCommit(group.size);
-        } else {
-            suspects.put(GroupPositions.partitionOf(record), record.offset());
-        }
+        // A failed commit names no record, so the next group ends in the middle of this one.
+        long suspect = group.hasRunAll ? group.offsets.get(group.size() / 2) : record.offset();
+        suspects.put(GroupPositions.partitionOf(record), suspect);
     }
 
     /** Rolls an open transaction back, and has its records fetched again. A container that stops leaves one behind. */
