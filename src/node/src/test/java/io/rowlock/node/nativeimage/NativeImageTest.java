@@ -55,7 +55,7 @@ class NativeImageTest {
             // Globs register all parts of the script.
             "io.rowlock.sql.InstallScript.part calls \\S+getResourceAsStream.*",
             // OpenApiDocumentTest registers the records of all operations.
-            "io.rowlock.http.api.request.BodyBinder.bind calls java.lang.Class.get(DeclaredConstructor|RecordComponents),.*",
+            "io.rowlock.http.api.request.BodyBinder.shapeOf calls java.lang.Class.get(DeclaredConstructor|RecordComponents),.*",
             // A glob registers all files of the console.
             "io.rowlock.http.console.ConsoleFile.read calls \\S+getResourceAsStream.*",
             // embedsOnlyThePostgresOfItsArchitecture covers the archive.

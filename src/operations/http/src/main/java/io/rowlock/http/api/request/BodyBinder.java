@@ -8,13 +8,14 @@ import io.rowlock.http.JsonBody;
 import io.rowlock.http.json.Input;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.ParameterizedType;
-import java.lang.reflect.RecordComponent;
+import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +27,13 @@ import org.jspecify.annotations.Nullable;
 final class BodyBinder extends Values {
 
     private static final int SETTING_LENGTH_MAX = 32_767;
+
+    private record Field(String name, Class<?> type, Type genericType, Input input) {}
+
+    private record Shape(List<Field> fields, List<String> names, Constructor<?> constructor) {}
+
+    /** The JDK parses a record's annotations at each request for them, which would cost more than the rest of a call. */
+    private static final Map<Class<?>, Shape> SHAPES = new ConcurrentHashMap<>();
 
     private final ObjectNode object;
     private final String path;
@@ -46,30 +54,44 @@ final class BodyBinder extends Values {
     }
 
     private static <T> T bind(JsonNode object, String path, Class<T> type) {
-        List<RecordComponent> fields = List.of(type.getRecordComponents());
-        BodyBinder binder = new BodyBinder(
-                object, path, fields.stream().map(RecordComponent::getName).toList());
-        Object[] values = fields.stream().map(binder::readField).toArray();
-        fields.forEach(binder::requirePresence);
+        Shape shape = SHAPES.computeIfAbsent(type, BodyBinder::shapeOf);
+        BodyBinder binder = new BodyBinder(object, path, shape.names());
+        Object[] values = shape.fields().stream().map(binder::readField).toArray();
+        shape.fields().forEach(binder::requirePresence);
         try {
-            Constructor<T> constructor = type.getDeclaredConstructor(
-                    fields.stream().map(RecordComponent::getType).toArray(Class<?>[]::new));
-            constructor.setAccessible(true);
-            return constructor.newInstance(values);
+            return type.cast(shape.constructor().newInstance(values));
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException("Cannot create " + type, e);
         }
     }
 
-    private @Nullable Object readField(RecordComponent field) {
-        String name = field.getName();
-        Class<?> type = field.getType();
-        Input input = constraints(field);
+    private static Shape shapeOf(Class<?> type) {
+        List<Field> fields = Stream.of(type.getRecordComponents())
+                .map(each -> new Field(
+                        each.getName(),
+                        each.getType(),
+                        each.getGenericType(),
+                        Objects.requireNonNull(each.getAnnotation(Input.class), () -> each + " lacks @Input")))
+                .toList();
+        try {
+            Constructor<?> constructor =
+                    type.getDeclaredConstructor(fields.stream().map(Field::type).toArray(Class<?>[]::new));
+            constructor.setAccessible(true);
+            return new Shape(fields, fields.stream().map(Field::name).toList(), constructor);
+        } catch (NoSuchMethodException e) {
+            throw new IllegalStateException("Cannot create " + type, e);
+        }
+    }
+
+    private @Nullable Object readField(Field field) {
+        String name = field.name();
+        Class<?> type = field.type();
+        Input input = field.input();
         if (!has(name) && !input.defaultValue().isEmpty()) {
             object.put(name, input.defaultValue());
         }
         if (type == List.class) {
-            return list(name, (Class<?>) ((ParameterizedType) field.getGenericType()).getActualTypeArguments()[0]);
+            return list(name, (Class<?>) ((ParameterizedType) field.genericType()).getActualTypeArguments()[0]);
         }
         if (type == Map.class) {
             return settings(name, input.nullValues());
@@ -79,11 +101,11 @@ final class BodyBinder extends Values {
                 : read(name, type, input.min(), type == String.class ? input.maxLength() : input.max());
     }
 
-    private void requirePresence(RecordComponent field) {
-        String name = field.getName();
-        Input input = constraints(field);
+    private void requirePresence(Field field) {
+        String name = field.name();
+        Input input = field.input();
         JsonNode value = object.path(name);
-        boolean isContainer = field.getType() == List.class || field.getType() == Map.class;
+        boolean isContainer = field.type() == List.class || field.type() == Map.class;
         boolean isEmpty = isContainer ? value.isEmpty() : "".equals(value.textValue());
         if (input.required() && (isContainer ? isEmpty : !has(name))) {
             throw invalid(name, isContainer ? "is missing or empty" : "is missing");
@@ -93,22 +115,25 @@ final class BodyBinder extends Values {
         }
     }
 
-    private static Input constraints(RecordComponent field) {
-        return Objects.requireNonNull(field.getAnnotation(Input.class), () -> field + " lacks @Input");
-    }
-
     /** JSON can escape half of a surrogate pair, for which Java would store a question mark. */
     private static void requireUnicode(JsonNode node, String name) {
         String text = node.isTextual() ? node.asText() : "";
-        if (Stream.of(name, text)
-                .flatMapToInt(String::codePoints)
-                .anyMatch(c -> Character.getType(c) == Character.SURROGATE)) {
+        if (hasHalfOfAPair(name) || hasHalfOfAPair(text)) {
             throw Problems.invalid("A text in the body has half of a surrogate pair. Send binary data as base64.");
         }
         node.properties().forEach(field -> requireUnicode(field.getValue(), field.getKey()));
         if (node.isArray()) {
             node.forEach(item -> requireUnicode(item, ""));
         }
+    }
+
+    private static boolean hasHalfOfAPair(String text) {
+        for (int i = 0; i < text.length(); i = text.offsetByCodePoints(i, 1)) {
+            if (Character.getType(text.codePointAt(i)) == Character.SURROGATE) {
+                return true;
+            }
+        }
+        return false;
     }
 
     @Override
