@@ -5,6 +5,8 @@ import io.rowlock.client.internal.producer.Sender;
 import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
 import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
 
 /**
  * Sends records. The records of a partition are written in the order of sending, even across retries. With
@@ -48,6 +50,14 @@ public final class Producer {
      */
     public Multi<SentRecord> sendAll(Multi<OutgoingRecord> records) {
         return records.onItem().transformToUni(this::send).merge(IN_FLIGHT);
+    }
+
+    /**
+     * Sends records at once, without a subscription, and returns their results in the same order. Each is like that of {@link #send}.
+     * For many small records this takes less CPU time.
+     */
+    public List<CompletionStage<SentRecord>> enqueue(List<OutgoingRecord> records) {
+        return sender.sendAll(records);
     }
 
     /**

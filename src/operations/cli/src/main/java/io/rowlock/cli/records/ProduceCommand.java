@@ -22,11 +22,13 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Deque;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +42,8 @@ import picocli.CommandLine.Parameters;
 @Command(name = "produce", description = "Write each line of a file or of standard input as a record.")
 public final class ProduceCommand extends ClientCommand implements Callable<Integer> {
 
-    private static final int PENDING_RECORDS_MAX = 10_000;
+    private static final int PENDING_RECORDS_MAX = 20_000;
+    private static final int LINES_MAX = 1_000;
     private static final long PENDING_BYTES_MAX = 16 << 20;
     private static final int ATTEMPTS_BEFORE_NOTE = 20;
 
@@ -92,7 +95,12 @@ public final class ProduceCommand extends ClientCommand implements Callable<Inte
     @Mixin
     EncodingOptions encoding = new EncodingOptions();
 
+    private record Line(long number, int bytes, OutgoingRecord record) {}
+
     private record Pending(long line, int bytes, CompletableFuture<SentRecord> result) {}
+
+    /** The lines that were read at once go to the producer together. */
+    private final List<Line> unsent = new ArrayList<>();
 
     private final Deque<Pending> pending = new ArrayDeque<>();
     private long pendingBytes;
@@ -133,6 +141,7 @@ public final class ProduceCommand extends ClientCommand implements Callable<Inte
             if (e.reason() != CommandException.Reason.USAGE) {
                 throw e;
             }
+            send(producer);
             awaitPending(0);
             throw new CommandException(
                     e.reason(),
@@ -175,24 +184,32 @@ public final class ProduceCommand extends ClientCommand implements Callable<Inte
     private void sendLines(LineReader lines, Producer producer, Function<byte[], OutgoingRecord> parser) {
         int pendingMax = isTyped() ? 0 : PENDING_RECORDS_MAX;
         for (byte[] line = lines.next(); line != null; line = lines.next()) {
-            OutgoingRecord record;
             try {
-                record = parser.apply(line);
+                unsent.add(new Line(lines.number(), line.length, parser.apply(line)));
             } catch (IllegalArgumentException e) {
-                if (new String(line, UTF_8).matches("[\\h\\v]*")) {
-                    // A blank line is a valid plain value. In a format with a key or JSON, it is only layout.
-                    continue;
+                // A blank line is a valid plain value. In a format with a key or JSON, it is only layout.
+                if (!new String(line, UTF_8).matches("[\\h\\v]*")) {
+                    throw new CommandException(
+                            CommandException.Reason.USAGE,
+                            "Cannot read line " + lines.number() + ": " + e.getMessage() + ".",
+                            e);
                 }
-                throw new CommandException(
-                        CommandException.Reason.USAGE,
-                        "Cannot read line " + lines.number() + ": " + e.getMessage() + ".",
-                        e);
             }
-            pending.add(new Pending(
-                    lines.number(), line.length, producer.send(record).subscribeAsCompletionStage()));
-            pendingBytes += line.length;
-            awaitPending(pendingMax);
+            if (!lines.hasBufferedLine() || unsent.size() >= LINES_MAX) {
+                send(producer);
+                awaitPending(pendingMax);
+            }
         }
+    }
+
+    private void send(Producer producer) {
+        Iterator<CompletionStage<SentRecord>> results =
+                producer.enqueue(unsent.stream().map(Line::record).toList()).iterator();
+        for (Line line : unsent) {
+            pending.add(new Pending(line.number(), line.bytes(), results.next().toCompletableFuture()));
+            pendingBytes += line.bytes();
+        }
+        unsent.clear();
     }
 
     private void awaitPending(int recordsMax) {
@@ -201,7 +218,9 @@ public final class ProduceCommand extends ClientCommand implements Callable<Inte
                         || pendingBytes > PENDING_BYTES_MAX
                         || pending.getFirst().result().isDone())) {
             Pending first = pending.removeFirst();
-            AdminSession.await(first.result(), "produce line " + first.line());
+            if (!first.result().isDone() || first.result().isCompletedExceptionally()) {
+                AdminSession.await(first.result(), "produce line " + first.line());
+            }
             pendingBytes -= first.bytes();
             acknowledged++;
         }

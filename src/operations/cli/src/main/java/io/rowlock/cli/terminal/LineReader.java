@@ -54,6 +54,16 @@ public final class LineReader {
         return number;
     }
 
+    /** Whether {@link #next} has a line without waiting for input. */
+    public boolean hasBufferedLine() {
+        for (int i = unread.limit() - 1; i >= unread.position(); i--) {
+            if (unread.get(i) == '\n') {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** Returns null at the end of the input. */
     public byte @Nullable [] next() {
         try {

@@ -154,6 +154,9 @@ final class ProducerBatch {
     }
 
     private static List<RecordReader.Header> headers(OutgoingRecord record) {
+        if (record.headers().isEmpty()) {
+            return List.of();
+        }
         return record.headers().stream()
                 .map(header -> new RecordReader.Header(
                         Unpooled.wrappedBuffer(header.name().getBytes(StandardCharsets.UTF_8)), wrap(header.value())))

@@ -97,6 +97,19 @@ public final class Sender {
         return pending.result();
     }
 
+    /** Like {@link #send}, with one task on the event loop for all records. */
+    public List<CompletionStage<SentRecord>> sendAll(List<OutgoingRecord> records) {
+        long nowMillis = loop.clock().wallMillis();
+        long deadlineNanos = loop.now() + config.deliveryTimeout().toNanos();
+        List<PendingRecord> all = records.stream()
+                .map(record -> new PendingRecord(record, nowMillis, deadlineNanos))
+                .toList();
+        loop.loop().execute(() -> all.forEach(this::accept));
+        return all.stream()
+                .<CompletionStage<SentRecord>>map(PendingRecord::result)
+                .toList();
+    }
+
     private PendingRecord pending(OutgoingRecord record) {
         return new PendingRecord(
                 record,
