@@ -11,13 +11,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Refreshes a replica on demand. Concurrent callers share a refresh, and a pause follows each one, so that the store receives at
- * most 100 queries per second. An idle registry sends none. Thread-safe and non-blocking.
+ * most 500 queries per second. An idle registry sends none. Thread-safe and non-blocking.
  */
 public final class Refresher implements AutoCloseable {
 
     private static final System.Logger LOG = System.getLogger(Refresher.class.getName());
 
-    private static final Duration PAUSE = Duration.ofMillis(10);
+    private static final Duration PAUSE = Duration.ofMillis(2);
     private static final Duration PAUSE_AFTER_FAILURE = Duration.ofMillis(100);
     private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
 
