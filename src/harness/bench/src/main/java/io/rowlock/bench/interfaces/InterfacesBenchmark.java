@@ -1,6 +1,5 @@
 package io.rowlock.bench.interfaces;
 
-import io.rowlock.systemtest.process.ServerProcess;
 import io.rowlock.bench.broker.BenchTarget;
 import io.rowlock.bench.broker.Build;
 import io.rowlock.bench.broker.InstalledNode;
@@ -8,6 +7,7 @@ import io.rowlock.bench.report.Spread;
 import io.rowlock.systemtest.process.CommandResult;
 import io.rowlock.systemtest.process.KafkaTool;
 import io.rowlock.systemtest.process.RowlockProcess;
+import io.rowlock.systemtest.process.ServerProcess;
 import io.rowlock.testkit.docs.MarkdownTable;
 import io.rowlock.testkit.project.ProjectLayout;
 import java.io.IOException;

@@ -28,6 +28,7 @@ public final class VolumeBenchmark {
         int seconds = NumberOptions.parse(Map.of("--seconds", 300.0), arguments).integer("--seconds");
         Map<String, String> settings = LatencyTrial.BROKER_SETTINGS;
         double ours = megabytesPerSecond(seconds, BenchTarget.rowlockOnLimitedVolume(TOPIC, settings));
+        System.err.println("Rowlock: " + Spread.number(ours) + " MB/s");
         double theirs = megabytesPerSecond(seconds, BenchTarget.kafkaOnLimitedVolume(TOPIC, settings));
         MarkdownTable table = new MarkdownTable("measure", "Rowlock", "Kafka", "ratio");
         table.row("throughput, MB/s", Spread.number(ours), Spread.number(theirs), Spread.number(ours / theirs));

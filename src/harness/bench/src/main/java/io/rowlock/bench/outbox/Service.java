@@ -112,8 +112,9 @@ final class Service implements AutoCloseable {
     void book(int payments) {
         for (int i = 0; i < payments; i++) {
             received.set(sent, mode.badEvery() > 0 && (FIRST_NUMBER + sent) % mode.badEvery() == 0);
-            String number = Long.toString(FIRST_NUMBER + sent++);
-            Future<?> unused = producer.send(new ProducerRecord<>(PAYMENTS, number, "%-256s".formatted(number)));
+            long number = FIRST_NUMBER + sent++;
+            Future<?> unused = producer.send(
+                    new ProducerRecord<>(PAYMENTS, "account-" + number % 1000, "%-256s".formatted(number)));
         }
         producer.flush();
         for (long heard = System.nanoTime(); received.cardinality() < sent; ) {

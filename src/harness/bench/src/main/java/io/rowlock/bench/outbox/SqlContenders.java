@@ -31,6 +31,7 @@ public final class SqlContenders implements AutoCloseable {
 
     private static final int PARTITIONS = 6;
     private static final int FLOOD_ROWS = 1_000_000;
+    private static final int CALL_ROWS = 100_000;
     private static final int RATE = 1_000;
     private static final int SECONDS = 3;
     private static final Duration QUIET = Duration.ofMinutes(1);
@@ -108,9 +109,13 @@ public final class SqlContenders implements AutoCloseable {
                     Consumer<byte[], byte[]> consumer = pipeline.consumer(Testbed.PROBES)) {
                 consumer.seekToEnd(consumer.assignment());
                 consumer.assignment().forEach(consumer::position);
-                many.setInt(1, 1);
-                many.setInt(2, FLOOD_ROWS);
-                many.execute();
+                connection.setAutoCommit(false);
+                for (int row = 0; row < FLOOD_ROWS; row += CALL_ROWS) {
+                    many.setInt(1, row + 1);
+                    many.setInt(2, row + CALL_ROWS);
+                    many.execute();
+                }
+                connection.setAutoCommit(true);
                 long begin = System.nanoTime();
                 double first = secondsToArrive(one, consumer);
                 double later = secondsToArrive(one, consumer);
