@@ -224,10 +224,24 @@ $$;
 
 -- False if another worker has taken the record, or has reported a failure. A database that has lost commits can give its id to another record.
 CREATE OR REPLACE FUNCTION rowlock.inbox_take_reserved(id bigint, partition integer, record_offset bigint, attempts integer) RETURNS boolean
-LANGUAGE plpgsql SECURITY DEFINER SET search_path = pg_catalog, pg_temp SET plan_cache_mode = force_generic_plan AS $$
+LANGUAGE plpgsql SECURITY DEFINER SET search_path = pg_catalog, pg_temp SET enable_seqscan = off SET jit = off
+SET plan_cache_mode = force_generic_plan AS $$
 DECLARE
-    head rowlock.inbox_record := rowlock.inbox_lock(id, false);
+    head rowlock.inbox_record;
+    successor bigint;
 BEGIN
+    -- One statement takes a record that certainly passes all checks. The rest of the function decides the other calls.
+    DELETE FROM rowlock.inbox_record AS r
+    WHERE r.id = $1 AND (r.is_reserved AND (r.partition, r.record_offset, r.attempts) = ($2, $3, $4) AND (
+        SELECT session_user::text COLLATE "default" = ANY (i.creator || i.workers) FROM rowlock.inbox AS i WHERE i.sink_id = r.sink_id)) IS TRUE
+    RETURNING r.next_id INTO successor;
+    IF FOUND THEN
+        IF successor IS NOT NULL THEN
+            UPDATE rowlock.inbox_record AS r SET due = CASE WHEN r.last_error IS NULL THEN clock_timestamp() ELSE 'infinity' END WHERE r.id = successor;
+        END IF;
+        RETURN true;
+    END IF;
+    head := rowlock.inbox_lock(id, false);
     RETURN rowlock.inbox_remove(CASE WHEN (head.is_reserved OR head.is_abandoned)
         AND (head.partition, head.record_offset) = (partition, record_offset) AND attempts BETWEEN head.attempts - head.crashes AND head.attempts THEN id END);
 END
