@@ -52,26 +52,48 @@ final class ExactlyOnceListener {
                 listener, new ExactlyOnceListener(listener, transaction, splitsBatches, isStopping)::deliver);
     }
 
-    /** @param arguments the record or batch, the acknowledgment, and the consumer */
+    /**
+     * A failed batch is fetched again, because the method may have changed its payloads.
+     *
+     * @param arguments the record or batch, the acknowledgment, and the consumer
+     */
     private void deliver(Method onMessage, Object[] arguments) {
         GroupPositions positions = PositionedConsumer.positionsOf(arguments[2]);
         List<ConsumerRecord<Object, Object>> batch = Batches.asList(arguments[0]);
+        if (batch.size() > 1 && batch.stream().anyMatch(positions::isSuspect)) {
+            processUntilBadRecord(onMessage, arguments, batch);
+            return;
+        }
         try {
             process(onMessage, arguments, batch);
         } catch (RuntimeException e) {
-            if (!splitsBatches || batch.size() == 1) {
+            if (arguments[0] instanceof ConsumerRecord || (splitsBatches && batch.size() == 1)) {
                 throw forWholeBatch(e);
             }
-            LOG.warn(
-                    "A batch of " + batch.size() + " records of group " + positions.group()
-                            + " failed, and is retried in parts",
-                    e);
-            FailedBatch.processUntilBadRecord(batch, part -> process(onMessage, arguments, part))
-                    .ifPresent(bad -> {
-                        positions.isolate(bad);
-                        // The container commits the whole batch next, which must not pass the unprocessed records.
-                        positions.reload(batch);
-                    });
+            LOG.warn("A batch of " + batch.size() + " records of group " + positions.group() + " failed", e);
+            if (splitsBatches) {
+                positions.suspect(batch);
+                positions.reload(batch);
+            } else {
+                positions.rewind(Batches.byPartition(batch).keySet(), e);
+            }
+        }
+    }
+
+    /** Gives each record its own transaction. The error handler receives the first one that fails after the next fetch. */
+    private void processUntilBadRecord(
+            Method onMessage, Object[] arguments, List<ConsumerRecord<Object, Object>> batch) {
+        GroupPositions positions = PositionedConsumer.positionsOf(arguments[2]);
+        for (ConsumerRecord<Object, Object> record : batch) {
+            try {
+                process(onMessage, arguments, List.of(record));
+            } catch (RuntimeException e) {
+                LOG.debug("Offset " + record.offset() + " of " + record.topic() + " fails on its own", e);
+                positions.isolate(record);
+                // The container commits the whole batch next, which must not pass the unprocessed records.
+                positions.reload(batch);
+                return;
+            }
         }
     }
 

@@ -203,6 +203,18 @@ final class GroupPositions {
         ids.forEach(id -> Objects.requireNonNull(partitions.get(id)).rewind(isOtherTopic));
     }
 
+    /** Notes that a bad record is among these. */
+    void suspect(List<ConsumerRecord<Object, Object>> records) {
+        Batches.byPartition(records)
+                .forEach((id, some) -> Objects.requireNonNull(partitions.get(id))
+                        .suspect(some.get(0).offset(), some.get(some.size() - 1).offset()));
+    }
+
+    boolean isSuspect(ConsumerRecord<?, ?> record) {
+        PartitionPosition partition = partitions.get(partitionOf(record));
+        return partition != null && partition.isSuspect(record.offset());
+    }
+
     /** Makes a record a batch of its own when it is fetched again, so that the error handler receives no other record with it. */
     void isolate(ConsumerRecord<?, ?> record) {
         Objects.requireNonNull(partitions.get(partitionOf(record))).isolate(record.offset());

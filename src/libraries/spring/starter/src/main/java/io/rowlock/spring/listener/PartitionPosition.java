@@ -24,6 +24,8 @@ final class PartitionPosition {
     private @Nullable OffsetAndMetadata mirrored;
     private long lastFetched = NONE;
     private long isolated = NONE;
+    private long firstSuspect = NONE;
+    private long lastSuspect = NONE;
     private int failures;
     private @Nullable EpochFloor epochs;
     private boolean belongsToOtherTopic;
@@ -89,6 +91,15 @@ final class PartitionPosition {
         }
         position = PositionStore.position(offset + 1, leaderEpoch);
         return true;
+    }
+
+    void suspect(long first, long last) {
+        firstSuspect = first;
+        lastSuspect = last;
+    }
+
+    boolean isSuspect(long offset) {
+        return firstSuspect <= offset && offset <= lastSuspect;
     }
 
     void isolate(long offset) {

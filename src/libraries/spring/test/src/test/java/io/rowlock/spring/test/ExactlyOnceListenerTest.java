@@ -107,6 +107,16 @@ class ExactlyOnceListenerTest {
     }
 
     @Test
+    void aFailedBatchIsRepeatedWithUnchangedPayloads() {
+        for (String id : List.of("changed", "changed-split")) {
+            send(id, "a", "b", "fails twice", "z");
+            container(id).start();
+
+            assertBookedOnce(id, 4, "a", "b", "fails twice", "z");
+        }
+    }
+
+    @Test
     void onlyTheBadRecordsOfABatchBecomeDeadLetters() {
         send(
                 "split",
@@ -115,13 +125,13 @@ class ExactlyOnceListenerTest {
                 "a",
                 "b",
                 "always fails",
-                "fails twice",
+                "fails once",
                 "disconnects",
                 "z",
                 "last always fails");
         container("split").start();
 
-        assertBookedOnce("split", 9, "a", "b", "fails twice", "disconnects", "z");
+        assertBookedOnce("split", 9, "a", "b", "fails once", "disconnects", "z");
         assertThat(TestApplication.readUntil(broker, "split-dlt", "split last always fails"::equals))
                 .extracting(ConsumerRecord::value)
                 .containsExactly(

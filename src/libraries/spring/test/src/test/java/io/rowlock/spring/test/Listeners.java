@@ -1,11 +1,13 @@
 package io.rowlock.spring.test;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rowlock.spring.OutboxTemplate;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -28,6 +30,9 @@ class Listeners {
     static final Map<String, Integer> ATTEMPTS = new ConcurrentHashMap<>();
     static final List<Header> HEADERS = List.of(
             new RecordHeader("ä :", new byte[] {0, -1}), new RecordHeader("", new byte[0]), new RecordHeader("", null));
+
+    private static final String BYTES =
+            "value.deserializer=org.apache.kafka.common.serialization.ByteArrayDeserializer";
 
     private final JdbcTemplate jdbc;
     private final OutboxTemplate<String, String> outbox;
@@ -82,6 +87,22 @@ class Listeners {
                 throw new BatchListenerFailedException("Failure for " + values.get(i), i);
             }
         }
+    }
+
+    @KafkaListener(id = "changed", topics = "changed", batch = "true", autoStartup = "false", properties = BYTES)
+    @KafkaListener(
+            id = "changed-split",
+            topics = "changed-split",
+            batch = "true",
+            containerFactory = "deadLetters",
+            autoStartup = "false",
+            properties = BYTES)
+    @Transactional
+    public void changePayloads(List<byte[]> payloads) {
+        List<String> values =
+                payloads.stream().map(each -> new String(each, UTF_8)).toList();
+        payloads.forEach(each -> Arrays.fill(each, (byte) '?'));
+        many(values);
     }
 
     /** Its exception does not name the bad record. */
@@ -139,7 +160,8 @@ class Listeners {
         if (value.endsWith("hides an error")) {
             assertThatThrownBy(() -> jdbc.execute("SELECT 1 / 0")).isInstanceOf(DataAccessException.class);
         }
-        return !value.endsWith("always fails") && !(value.endsWith("fails twice") && attempt <= 2);
+        int failures = value.endsWith("fails twice") ? 2 : value.endsWith("fails once") ? 1 : 0;
+        return !value.endsWith("always fails") && attempt > failures;
     }
 
     @KafkaListener(id = "handlers", topics = "handlers")
