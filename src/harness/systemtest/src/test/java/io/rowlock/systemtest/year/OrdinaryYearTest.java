@@ -346,4 +346,10 @@ class OrdinaryYearTest extends Year {
         site.cluster.awaitInSync(Site.TOPIC);
         new Archive(site).assertComplete();
     }
+
+    @Test
+    @Order(18)
+    void aServiceIsKilledDuringABacklog() throws Throwable {
+        duringBacklog(60, services.get(0)::kill);
+    }
 }

@@ -55,6 +55,13 @@ final class Service {
         }
     }
 
+    void kill() throws IOException {
+        if (process != null) {
+            process.kill();
+        }
+        awaitExit();
+    }
+
     void awaitExit() throws IOException {
         RunningCommand stopping = process;
         process = null;
