@@ -17,7 +17,7 @@ import java.util.function.Function;
 
 /** The work of stock clients on one broker. All kinds share the brokers, because warming up takes longer than measuring. */
 final class BrokerWork implements AutoCloseable {
-    private static final Set<Work> KINDS = Set.of(Work.ASSIGN, Work.SUBSCRIBE, Work.CONSUME, Work.PRODUCE);
+    private static final Set<Work> KINDS = Set.of(Work.ASSIGN, Work.SUBSCRIBE, Work.SYNCED, Work.CONSUME, Work.PRODUCE);
     private static final int GROUPS = 8;
     private static final int RUNS = 3;
     private static final double SCALE = 0.5;
@@ -50,6 +50,11 @@ final class BrokerWork implements AutoCloseable {
             if (selected.contains(Work.ASSIGN)) {
                 work.compareCommits(Work.ASSIGN, target -> CommittingGroups.assigning(target, GROUPS), 3);
             }
+            if (selected.contains(Work.SYNCED)) {
+                work.brokers.remove(builds.size()).close();
+                work.brokers.add(BenchTarget.kafka("synced", 1, Map.of("log.flush.interval.messages", "1")));
+                work.compareCommits(Work.SYNCED, target -> CommittingGroups.subscribing(target, GROUPS), 8);
+            }
         }
     }
 
@@ -71,7 +76,9 @@ final class BrokerWork implements AutoCloseable {
                 loads.add(load);
                 contenders.add(Contender.of(broker, () -> LoadComparison.measure(broker, load)));
             }
-            String title = GROUPS + " groups use `" + work + "()`, and commit after each record";
+            String title = work == Work.SYNCED
+                    ? "the same, and Kafka syncs too"
+                    : GROUPS + " groups use `" + work + "()`, and commit after each record";
             turns.compare(work, title, LoadComparison.measures("commit"), contenders, warmUps, RUNS);
         } finally {
             loads.forEach(Load::close);

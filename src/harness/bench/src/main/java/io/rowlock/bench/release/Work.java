@@ -21,6 +21,7 @@ enum Work {
     QUIET,
     ASSIGN,
     SUBSCRIBE,
+    SYNCED,
     BUCKET,
     CONSUME,
     PRODUCE,
