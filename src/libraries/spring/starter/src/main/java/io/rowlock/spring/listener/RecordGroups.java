@@ -58,7 +58,7 @@ final class RecordGroups {
     private final GroupLimit limit;
 
     /** For each record of the last poll, the next one of its partition. */
-    private final Map<ConsumerRecord<?, ?>, ConsumerRecord<?, ?>> successors = new IdentityHashMap<>();
+    private final IdentityHashMap<ConsumerRecord<?, ?>, ConsumerRecord<?, ?>> successors = new IdentityHashMap<>();
 
     /** By partition, the offset that may have failed the last group. It joins no group. */
     private final Map<TopicPartition, Long> suspects = new HashMap<>();
