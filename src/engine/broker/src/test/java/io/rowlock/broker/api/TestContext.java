@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** A request context without a network. Its event loop is the calling thread. */
+/** A request context without a network. Its event loop is the calling thread. Each request has its own connection, which stays open. */
 public record TestContext(short apiVersion, String listener, Scheduler scheduler) implements RequestContext {
 
     /** Hands a request over; the list fills when the answer comes. */
@@ -62,13 +62,11 @@ public record TestContext(short apiVersion, String listener, Scheduler scheduler
 
     @Override
     public <T> T attachment(Class<T> type, Supplier<T> create) {
-        throw new UnsupportedOperationException();
+        return create.get();
     }
 
     @Override
-    public void onClose(Runnable action) {
-        throw new UnsupportedOperationException();
-    }
+    public void onClose(Runnable action) {}
 
     @Override
     public void closeConnection(String why) {
