@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
@@ -153,7 +154,9 @@ class RuntimeSpeedTest {
                 List<String> values = Stream.generate(() -> sent.incrementAndGet() + " 0 0 1")
                         .limit(count)
                         .toList();
-                values.forEach(value -> producer.send(new ProducerRecord<>(input, value.getBytes(UTF_8))));
+                for (String value : values) {
+                    Future<?> unused = producer.send(new ProducerRecord<>(input, value.getBytes(UTF_8)));
+                }
                 producer.flush();
                 List<ConsumerRecord<byte[], byte[]>> results = Clients.pollCount(consumer, count);
                 double elapsed = (System.nanoTime() - begin) / 1e6;
