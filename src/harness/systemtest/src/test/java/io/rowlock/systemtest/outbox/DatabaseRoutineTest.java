@@ -41,7 +41,7 @@ class DatabaseRoutineTest extends InboxFixture {
     void aChangedScriptHasANewRevisionAndKeepsLaterFunctions() {
         assertThat(InstallScript.REVISION + ": " + (InstallScript.text() + InstallScript.forCluster()).hashCode())
                 .as("Raise InstallScript.REVISION, and then update this text")
-                .isEqualTo("4: 1595401089");
+                .isEqualTo("5: -737881566");
         assertThatThrownBy(() -> shop.own(
                         "CREATE OR REPLACE FUNCTION rowlock.sql_revision() RETURNS integer LANGUAGE sql AS 'SELECT 999';"
                                 + InstallScript.text()))
