@@ -1,5 +1,6 @@
 package io.rowlock.sqlapp;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quarkus.narayana.jta.QuarkusTransaction;
@@ -94,6 +95,21 @@ class GroupedRecordsTest {
                                         List.of("bad 1!", "bad 2!"),
                                         texts(50, 70))
                                 : concat(first, texts(0, 70)));
+    }
+
+    @Test
+    void theDeadLetterOfAFailedCommitNamesTheConstraint() {
+        companion.send("grouped", "twice", step("", "same"));
+        companion.send("grouped", "twice", step("", "same"));
+
+        assertThat(companion
+                        .within(Wait.TIMEOUT)
+                        .awaitRecords(OUT, 2, String.class)
+                        .get(1)
+                        .headers())
+                .filteredOn(header -> header.name().equals("dead-letter-cause"))
+                .singleElement()
+                .satisfies(header -> assertThat(header.value()).asString(UTF_8).contains("constraint \"once\""));
     }
 
     @Test

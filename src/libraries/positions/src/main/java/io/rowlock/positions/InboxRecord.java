@@ -90,7 +90,7 @@ public record InboxRecord(
 
     /** Counts a failed attempt, and returns the result of {@code rowlock.retry}. The stored error starts with the innermost cause. */
     public CompletionStage<String> retry(SqlSession session, Throwable failure) {
-        String error = Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+        String error = Stream.iterate(failure, Objects::nonNull, SqlFailures::causeOf)
                 .limit(CAUSES_MAX)
                 .map(cause -> cause.toString().replace('\0', ' '))
                 .map(text -> text.substring(0, Math.min(text.length(), CAUSE_CHARS_MAX)))

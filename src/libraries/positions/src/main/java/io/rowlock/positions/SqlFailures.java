@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Classifies failures by their SQLSTATE. */
 public final class SqlFailures {
@@ -48,6 +49,16 @@ public final class SqlFailures {
                 .filter(SQLException.class::isInstance)
                 .findFirst()
                 .orElse(failure);
+    }
+
+    /** Returns the cause to report. After a failed commit of JTA, that is the database's error, which is only among the suppressed exceptions. */
+    public static @Nullable Throwable causeOf(Throwable failure) {
+        return of(failure) instanceof SQLException
+                ? failure.getCause()
+                : related(failure)
+                        .filter(SQLException.class::isInstance)
+                        .findFirst()
+                        .orElse(failure.getCause());
     }
 
     /** Whether a failure needs an operator, so that a retry is useless. */

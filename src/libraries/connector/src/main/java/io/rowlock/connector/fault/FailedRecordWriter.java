@@ -13,6 +13,7 @@ import io.rowlock.connector.compat.ForeignTypes;
 import io.rowlock.connector.serde.DefaultSerde;
 import io.rowlock.connector.sql.ExactlyOnce;
 import io.rowlock.connector.support.AuxiliaryTopics;
+import io.rowlock.positions.SqlFailures;
 import io.smallrye.mutiny.Uni;
 import java.time.Duration;
 import java.time.Instant;
@@ -72,7 +73,7 @@ final class FailedRecordWriter {
      */
     List<RecordHeader> failureHeaders(IncomingRecord record, String prefix, Throwable reason) {
         List<RecordHeader> headers = new ArrayList<>(record.headers());
-        Throwable cause = reason.getCause();
+        Throwable cause = SqlFailures.causeOf(reason);
         replaceHeader(
                 headers, prefix + "exception-class-name", reason.getClass().getName());
         replaceHeader(headers, prefix + "reason", text(reason));

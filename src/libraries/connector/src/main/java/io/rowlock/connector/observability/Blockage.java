@@ -31,7 +31,7 @@ public record Blockage(
     public static Blockage after(@Nullable Blockage before, TopicPartition partition, long offset, Throwable failure) {
         Throwable cause = SqlFailures.of(failure) instanceof SQLException sql
                 ? sql
-                : Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+                : Stream.iterate(failure, Objects::nonNull, SqlFailures::causeOf)
                         .limit(CAUSES_MAX)
                         .reduce(failure, (outer, inner) -> inner);
         int own = SqlFailures.isTransient(failure) ? 0 : 1;
