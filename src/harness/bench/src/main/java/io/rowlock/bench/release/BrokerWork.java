@@ -53,7 +53,7 @@ final class BrokerWork implements AutoCloseable {
             if (selected.contains(Work.SYNCED)) {
                 work.brokers.remove(builds.size()).close();
                 work.brokers.add(BenchTarget.kafka("synced", 1, Map.of("log.flush.interval.messages", "1")));
-                work.compareCommits(Work.SYNCED, target -> CommittingGroups.subscribing(target, GROUPS), 8);
+                work.compareCommits(Work.SYNCED, target -> CommittingGroups.subscribing(target, GROUPS), 24);
             }
         }
     }
