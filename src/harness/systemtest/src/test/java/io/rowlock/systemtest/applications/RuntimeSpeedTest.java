@@ -148,6 +148,7 @@ class RuntimeSpeedTest {
         try (Producer<byte[], byte[]> producer = Clients.producer(node, Map.of());
                 Consumer<byte[], byte[]> consumer = Clients.consumer(node, Map.of())) {
             consumer.assign(Clients.partitions(output, 1));
+            consumer.seekToBeginning(consumer.assignment());
             AtomicInteger sent = new AtomicInteger();
             IntToDoubleFunction millis = count -> {
                 long begin = System.nanoTime();
