@@ -20,7 +20,7 @@ public final class LatencyBenchmark {
     public static final String USAGE = """
             latency [CASE...]   measures latency under a steady load. Without a case, it prints the stored runs
               CASE              MB/s and partitions: 2-12, 20-12, 80-12, 2-1000, 20-1000, 80-1000 or 10-12-replicated,
-                                or 20-12 on Rowlock during: compaction, backup, replay, scrub or new-replica
+                                or 20-12 on Rowlock during: compaction, backup, replay, scrub, new-replica or throttled-replica
               --seconds 300     how long each broker is measured. Shorter runs are printed, but not stored
               --only BROKER     Rowlock or Kafka
               --node JAR        another build's quarkus-run.jar, whose runs are not stored

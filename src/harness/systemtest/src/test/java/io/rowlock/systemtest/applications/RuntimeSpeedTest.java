@@ -64,6 +64,7 @@ class RuntimeSpeedTest {
     private final RowlockProcess node = TestServers.node(
             "runtime-speed-node",
             Map.of(
+                    "rowlock.broker.group.min.session.timeout.ms", "1000",
                     "rowlock.outbox.sources.shop.url", shop.url(),
                     "rowlock.outbox.sources.shop.username", shop.user(),
                     "rowlock.outbox.sources.shop.password", shop.password()));
