@@ -3,44 +3,24 @@ package io.rowlock.broker;
 import io.rowlock.broker.alert.AlertSink;
 import io.rowlock.broker.api.ApiTable;
 import io.rowlock.broker.api.configs.NodeDescription;
-import io.rowlock.broker.api.topics.AutoTopicCreation;
 import io.rowlock.broker.assembly.ApiRegistry;
 import io.rowlock.broker.assembly.BackupAssembly;
-import io.rowlock.broker.assembly.BalancerAssembly;
 import io.rowlock.broker.assembly.BrokerConfig;
 import io.rowlock.broker.assembly.BrokerContext;
 import io.rowlock.broker.assembly.BrokerLease;
 import io.rowlock.broker.assembly.BrokerPorts;
 import io.rowlock.broker.assembly.BrokerStores;
 import io.rowlock.broker.assembly.BrokerThreads;
-import io.rowlock.broker.assembly.ClusterAssembly;
 import io.rowlock.broker.assembly.ConnectionMetrics;
-import io.rowlock.broker.assembly.ConsumerAssembly;
-import io.rowlock.broker.assembly.CoordinatorAssembly;
-import io.rowlock.broker.assembly.DelegationTokenAssembly;
-import io.rowlock.broker.assembly.DeletionAssembly;
-import io.rowlock.broker.assembly.DemotionAssembly;
-import io.rowlock.broker.assembly.DoctorAssembly;
 import io.rowlock.broker.assembly.DynamicBrokerSettings;
 import io.rowlock.broker.assembly.ElectionTasks;
-import io.rowlock.broker.assembly.ErasureAssembly;
 import io.rowlock.broker.assembly.FeatureAssembly;
-import io.rowlock.broker.assembly.GatewayAssembly;
-import io.rowlock.broker.assembly.GroupAssembly;
 import io.rowlock.broker.assembly.KafkaListeners;
-import io.rowlock.broker.assembly.LinkAssembly;
 import io.rowlock.broker.assembly.ListenerAddress;
-import io.rowlock.broker.assembly.OffsetsTopicAssembly;
-import io.rowlock.broker.assembly.OutboxAssembly;
+import io.rowlock.broker.assembly.MetadataStores;
+import io.rowlock.broker.assembly.NodeStanding;
 import io.rowlock.broker.assembly.PartitionServices;
-import io.rowlock.broker.assembly.RecordAssembly;
-import io.rowlock.broker.assembly.RepairAssembly;
-import io.rowlock.broker.assembly.ReplicationAssembly;
-import io.rowlock.broker.assembly.SecurityAssembly;
-import io.rowlock.broker.assembly.ShareAssembly;
-import io.rowlock.broker.assembly.TelemetryAssembly;
-import io.rowlock.broker.assembly.TopicAssembly;
-import io.rowlock.broker.assembly.TopicRestoreAssembly;
+import io.rowlock.broker.assembly.PeerContext;
 import io.rowlock.broker.cluster.MetadataCache;
 import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.membership.Membership;
@@ -62,7 +42,6 @@ import io.rowlock.broker.security.acl.Authorizer;
 import io.rowlock.broker.security.quota.QuotaManager;
 import io.rowlock.broker.security.sasl.InitialUser;
 import io.rowlock.broker.stats.NodeStats;
-import io.rowlock.broker.stats.TrafficHistory;
 import io.rowlock.broker.wire.KafkaListener;
 import io.rowlock.broker.wire.RequestTrace;
 import io.rowlock.log.directory.LogDirectory;
@@ -74,6 +53,7 @@ import io.rowlock.ports.async.Stages;
 import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -104,26 +84,10 @@ public final class Broker {
     private final DynamicBrokerSettings liveSettings;
     private final PartitionServices partitionServices;
     private final ConnectionMetrics metrics;
-    private final DelegationTokenAssembly tokens;
-    private final SecurityAssembly security;
-    private final CoordinatorAssembly coordinators;
-    private final OutboxAssembly outbox;
-    private final OffsetsTopicAssembly offsetsTopic;
-    private final LinkAssembly links;
-    private final RepairAssembly repairs;
-    private final BackupAssembly backup;
-    private final DeletionAssembly deletions;
-    private final ConsumerAssembly consumers;
-    private final ShareAssembly shares;
-    private final TopicRestoreAssembly restores;
-    private final ErasureAssembly erasure;
-    private final BalancerAssembly balancer;
-    private final DemotionAssembly demotions;
-    private final GatewayAssembly gateway;
-    private final ReplicationAssembly replication;
-    private final List<FeatureAssembly> features;
+    private final List<InitialUser> users;
+    private final BrokerFeatures features;
     private final KafkaListeners listeners;
-    private final NodeStats stats;
+    private volatile @Nullable BrokerHost host;
     private volatile @Nullable ElectionTasks electionTasks;
     private volatile @Nullable IsolationMonitor isolationMonitor;
     private volatile boolean groupsLoaded;
@@ -174,11 +138,13 @@ public final class Broker {
         this.metrics = new ConnectionMetrics(ports.clock());
         BrokerSettings settings = config.settings();
         this.liveSettings = new DynamicBrokerSettings(settings, config.nodeId(), this::settingsChanged);
-        this.backup = new BackupAssembly(config.backup(), ports, directory, metadata::image);
+        this.users = config.users();
+        MetadataStores metadataStores = new MetadataStores(stores.metadata(), stores.leadership());
+        BackupAssembly backup = new BackupAssembly(config.backup(), ports, directory, metadata::image);
         this.partitionServices = new PartitionServices(
-                config,
+                config.core(),
                 ports,
-                stores,
+                metadataStores,
                 new BrokerLease(lease.brokerEpoch(), lease.leaseHeld().and(epoch -> !isMetadataStale())),
                 threads,
                 directory,
@@ -191,10 +157,11 @@ public final class Broker {
                 RestoreLock::isLocked,
                 new AuditLog(ports.clock()));
         this.context = new BrokerContext(
-                config,
+                config.core(),
                 ports,
-                stores,
+                metadataStores,
                 threads,
+                directory,
                 metrics.timed(threads.readers()),
                 metadata,
                 liveSettings,
@@ -206,62 +173,20 @@ public final class Broker {
 
         NodeDescription description = new NodeDescription(
                 config.nodeId(), partitionServices.contents().path());
-        this.deletions = new DeletionAssembly(context);
-        TopicAssembly topics = new TopicAssembly(context, TopicRestoreAssembly.deletion(context, backup, deletions));
-        AutoTopicCreation autoCreation = topics.newAutoCreation();
-        this.tokens = new DelegationTokenAssembly(context);
-        this.security = new SecurityAssembly(context, tokens);
-        this.coordinators = new CoordinatorAssembly(context);
-        this.outbox = new OutboxAssembly(context, autoCreation);
-        this.consumers = new ConsumerAssembly(context);
-        this.offsetsTopic = new OffsetsTopicAssembly(context, autoCreation);
-        this.links = new LinkAssembly(context, coordinators, autoCreation);
-        backup.servePeers(context);
-        this.restores = new TopicRestoreAssembly(context, backup, autoCreation, deletions);
-        this.repairs = new RepairAssembly(context, directory);
-        this.erasure = new ErasureAssembly(context, directory, backup);
-        this.balancer = new BalancerAssembly(context);
-        this.demotions = new DemotionAssembly(context, directory);
-        this.gateway = new GatewayAssembly(context, security);
-        this.replication = new ReplicationAssembly(context, fetchSessionBytesMax);
-        TelemetryAssembly telemetry = new TelemetryAssembly(context);
-        this.stats = new NodeStats(
-                config.nodeId(),
-                metadata::image,
-                context.settings(),
-                context.peers(),
-                ports.clock(),
-                threads.readers(),
-                this::read,
-                this::report,
-                new TrafficHistory(ports.clock(), partitions().traffic()),
-                telemetry.clients());
-        this.shares = new ShareAssembly(context, coordinators, autoCreation);
-        this.features = List.of(
-                new RecordAssembly(context, coordinators, consumers, fetchSessionBytesMax),
-                topics,
-                new ClusterAssembly(context, description, consumers),
-                coordinators,
-                new GroupAssembly(context, coordinators, topics),
-                shares,
-                security,
-                tokens,
-                telemetry,
-                outbox,
-                consumers,
-                offsetsTopic,
-                links,
-                repairs,
-                backup,
-                deletions,
-                restores,
-                erasure,
-                balancer,
-                demotions,
-                gateway,
-                replication,
-                new DoctorAssembly(context, stats, lease));
-        this.listeners = new KafkaListeners(context, security, gateway, description, metrics, log);
+        this.features = new BrokerFeatures(
+                context,
+                new BrokerFeatures.Inputs(
+                        config,
+                        stores.groups(),
+                        lease,
+                        backup,
+                        description,
+                        fetchSessionBytesMax,
+                        () -> Objects.requireNonNull(host).linkPorts(),
+                        this::read,
+                        this::report));
+        this.listeners = new KafkaListeners(
+                context, config.eventLoops(), features.security, features.gateway, description, metrics, log);
     }
 
     /** The memory budget of client requests. */
@@ -270,7 +195,7 @@ public final class Broker {
     }
 
     NodeStats stats() {
-        return stats;
+        return features.doctor.stats();
     }
 
     /** The replicas on this node. */
@@ -288,6 +213,7 @@ public final class Broker {
      * @return completes when clients are served. It waits for the metadata cache, which the caller starts
      */
     public CompletionStage<Void> start(Membership membership, BrokerHost host, Executor steps) {
+        this.host = host;
         // An older image could lack the cluster secret, or leave authorization off.
         return metadata.awaitVersion(membership.registered().version())
                 .thenComposeAsync(
@@ -299,13 +225,12 @@ public final class Broker {
                         steps)
                 .thenComposeAsync(joined -> awaitServed(membership.registered().version()), steps)
                 .thenComposeAsync(served -> loadGroups(membership), steps)
-                .thenCompose(loaded -> createUsers(steps))
+                .thenCompose(loaded -> features.security.createMissing(users, steps))
                 .thenComposeAsync(created -> host.openClientListeners(), steps)
                 .thenRunAsync(
                         () -> {
                             monitorIsolation(host);
-                            // Links store offsets through the group coordinator.
-                            links.start(host.linkPorts());
+                            features.all.forEach(FeatureAssembly::startServing);
                         },
                         steps);
     }
@@ -319,20 +244,11 @@ public final class Broker {
 
     /** Metadata listeners run in the order in which they are added, so later features see the partitions of each change. */
     private void startLocalFeatures() {
-        stats.traffic().start(context.ports().scheduler());
         // Settings come first, because they provide the topic defaults.
         metadata.addListener(liveSettings::apply);
         metadata.addListener(RestoreLock::log);
-        security.start();
-        tokens.start();
         partitionServices.start(metadata);
-        repairs.start();
-        backup.start(context);
-        deletions.start();
-        restores.start();
-        erasure.start();
-        consumers.start();
-        offsetsTopic.start();
+        features.all.forEach(FeatureAssembly::start);
     }
 
     /**
@@ -345,23 +261,24 @@ public final class Broker {
                 : CompletableFuture.completedFuture(null);
     }
 
-    /** The fetchers report their observations to the elections. The balancer and the demotions send requests to peers. */
+    /** The elections come first, because the fetchers report their observations to them. */
     private void startClusterFeatures(Membership membership, BrokerHost.Peers peers) {
         ElectionTasks elections = new ElectionTasks(
                 membership, context.stores().leadership(), metadata, liveSettings, context.ports(), context::applied);
         electionTasks = elections;
         elections.start();
         context.peers().start(peers.network());
-        gateway.start(peers.network());
-        replication.start(peers.network(), membership::brokerEpoch, elections.peerWatch(), peers.reached());
-        balancer.start(membership);
-        demotions.start(membership, peers.probeThread());
+        PeerContext joined = new PeerContext(
+                membership, peers.network(), elections.peerWatch(), peers.reached(), peers.probeThread());
+        features.all.forEach(feature -> feature.joinPeers(joined));
     }
 
     /** Waits only briefly. Group members can retry, and the node serves all other requests meanwhile. */
     private CompletionStage<Void> loadGroups(Membership membership) {
-        CompletionStage<Boolean> loading = coordinators
-                .start(membership::brokerEpoch, membership::isSteady, this::mayBeFenced, this::isMetadataStale)
+        NodeStanding standing = new NodeStanding(membership, this::mayBeFenced, this::isMetadataStale);
+        CompletionStage<Boolean> loading = CompletableFuture.allOf(features.all.stream()
+                        .map(feature -> feature.load(standing).toCompletableFuture())
+                        .toArray(CompletableFuture<?>[]::new))
                 .thenApply(done -> {
                     groupsLoaded = true;
                     return true;
@@ -379,16 +296,6 @@ public final class Broker {
     /** Whether the coordinators have loaded their first slots, which may take longer than the start. */
     boolean hasLoadedGroups() {
         return groupsLoaded;
-    }
-
-    private CompletionStage<Void> createUsers(Executor steps) {
-        CompletionStage<Void> created = CompletableFuture.completedFuture(null);
-        for (InitialUser user : context.config().users()) {
-            created = created.thenComposeAsync(
-                            previous -> user.createIfMissing(context.stores().metadata()), steps)
-                    .thenCompose(metadata::awaitVersion);
-        }
-        return created;
     }
 
     private void monitorIsolation(BrokerHost host) {
@@ -409,12 +316,12 @@ public final class Broker {
 
     /** Returns a network whose connections are authenticated with the cluster secret, as peer listeners require. */
     PeerNetwork authenticated(PeerNetwork network) {
-        return security.authenticated(network);
+        return features.security.authenticated(network);
     }
 
     /** Other nodes then lead partitions that this one takes for its own, so it behaves as if it were fenced. */
     private boolean isMetadataStale() {
-        return demotions.isMetadataStale();
+        return features.demotions.isMetadataStale();
     }
 
     /**
@@ -422,7 +329,7 @@ public final class Broker {
      * still serve. Never fails, and completes within {@code limit}. A single node has nothing to wait for.
      */
     public CompletionStage<Void> controlledShutdown(Duration limit) {
-        shares.beginShutdown();
+        features.all.forEach(FeatureAssembly::beginShutdown);
         stopIsolationMonitor();
         ElectionTasks tasks = electionTasks;
         return tasks == null ? CompletableFuture.completedFuture(null) : tasks.controlledShutdown(limit);
@@ -430,7 +337,7 @@ public final class Broker {
 
     /** Starts to look for unhandled dead letters, which {@code rowlock doctor} lists. Call it after {@link #start}. */
     void watchDeadLetters() {
-        consumers.watchDeadLetters();
+        features.consumers.watchDeadLetters();
     }
 
     /** Completes when no partition needs this node for its minimum ISR, or after the configured time. Never fails. */
@@ -451,10 +358,7 @@ public final class Broker {
 
     /** Creates a relay for an outbox, not started yet. See {@link OutboxRelay} for the threads. */
     public OutboxRelay outboxRelay(String name, OutboxSource source, Executor thread, Executor sinkThread) {
-        OutboxRelay relay = outbox.newRelay(name, source, thread, sinkThread);
-        deletions.addSource(name, relay);
-        consumers.addSource(name, relay);
-        return relay;
+        return features.attach(name, source, thread, sinkThread);
     }
 
     /** Whether this node's replica of the partition is offline. */
@@ -486,17 +390,17 @@ public final class Broker {
      * the listeners still serve, so that members that wait in a rebalance receive a response.
      */
     public CompletionStage<Void> stopGroups() {
-        return coordinators.drain();
+        return features.transactions.drain().thenCompose(done -> features.groups.drain());
     }
 
     /** The gateway, which serves requests once the first client listener is created. */
     BrokerGateway gateway() {
-        return gateway.gateway();
+        return features.gateway.gateway();
     }
 
     /** Ends the gateway's requests. Call it before the peer listener stops, which would wait for forwarded fetches. */
     CompletionStage<Void> stopGateway() {
-        return gateway.drain();
+        return features.gateway.drain();
     }
 
     /** A listener for clients, not started yet. */
@@ -521,7 +425,7 @@ public final class Broker {
     public void read(MetricSink sink) {
         metrics.read(sink, listeners.requestMemory());
         partitionServices.read(sink);
-        features.forEach(feature -> feature.read(sink));
+        features.all.forEach(feature -> feature.read(sink));
         ElectionTasks tasks = electionTasks;
         sink.value(BrokerMetrics.BROKERS_FENCED, tasks == null ? 0 : tasks.fencedNodeCount());
     }
@@ -530,14 +434,14 @@ public final class Broker {
         FailingTasks tasks = new FailingTasks(alerts);
         partitionServices.report(tasks);
         metrics.report(tasks, liveSettings.get().maxConnections());
-        features.forEach(feature -> feature.report(tasks));
+        features.all.forEach(feature -> feature.report(tasks));
         tasks.reportUnexplained(Stream.concat(Stream.of(metadata.outage()), outages.failing().stream()));
         metrics.requests().report(alerts, context.stores().metadata().recentError());
     }
 
     /** Creates the API table for a listener, with its own fetch session quotas. */
     ApiTable apis() {
-        return ApiRegistry.tableOf(context, features);
+        return ApiRegistry.tableOf(context, features.all);
     }
 
     /**
@@ -550,7 +454,7 @@ public final class Broker {
         if (tasks != null) {
             tasks.stop();
         }
-        features.forEach(FeatureAssembly::stop);
+        features.all.forEach(FeatureAssembly::stop);
         context.peers().close();
         return partitionServices.stop(brokerEpoch);
     }

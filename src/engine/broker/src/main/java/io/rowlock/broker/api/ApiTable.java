@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -57,6 +58,7 @@ public final class ApiTable {
     /** Collects the served APIs. */
     public static final class Builder {
         private final Map<ListenerKind, TreeMap<Integer, ServedApi>> declared = new EnumMap<>(ListenerKind.class);
+        private BooleanSupplier collectsTelemetry = () -> false;
 
         public Builder() {
             for (ListenerKind kind : ListenerKind.values()) {
@@ -95,12 +97,18 @@ public final class ApiTable {
             return this;
         }
 
+        /** Advertises the APIs of client telemetry only while {@code condition} holds. It runs on event loops. */
+        public void advertiseTelemetryWhile(BooleanSupplier condition) {
+            collectsTelemetry = condition;
+        }
+
         /** Builds the table, and adds ApiVersions to every listener. */
         public ApiTable build(String clusterId, int nodeId, Supplier<MetadataImage> image, Authorizer authorizer) {
             Map<ListenerKind, @Nullable ServedApi[]> byId = new EnumMap<>(ListenerKind.class);
             for (ListenerKind kind : ListenerKind.values()) {
                 TreeMap<Integer, ServedApi> served = new TreeMap<>(Objects.requireNonNull(declared.get(kind)));
-                ApiVersionsHandler versions = new ApiVersionsHandler(clusterId, nodeId, image, served.values());
+                ApiVersionsHandler versions =
+                        new ApiVersionsHandler(clusterId, nodeId, image, served.values(), collectsTelemetry);
                 served.put((int) ApiKey.API_VERSIONS.id(), versions.api());
                 @Nullable ServedApi[] all = new ServedApi[served.lastKey() + 1];
                 served.forEach((id, api) -> all[id] = api);

@@ -2,7 +2,6 @@ package io.rowlock.broker.api;
 
 import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.image.MetadataImage;
-import io.rowlock.broker.telemetry.Subscriptions;
 import io.rowlock.protocol.ApiKey;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.ApiVersionsRequest;
@@ -12,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -32,11 +32,18 @@ public final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequest, 
     private final String clusterId;
     private final int nodeId;
     private final Supplier<MetadataImage> image;
+    private final BooleanSupplier collectsTelemetry;
     private final List<ApiVersion> versions;
     private final List<ApiVersion> withoutTelemetry;
 
     /** Creates the handler for a listener that serves {@code others} and ApiVersions. */
-    ApiVersionsHandler(String clusterId, int nodeId, Supplier<MetadataImage> image, Collection<ServedApi> others) {
+    ApiVersionsHandler(
+            String clusterId,
+            int nodeId,
+            Supplier<MetadataImage> image,
+            Collection<ServedApi> others,
+            BooleanSupplier collectsTelemetry) {
+        this.collectsTelemetry = collectsTelemetry;
         this.clusterId = clusterId;
         this.nodeId = nodeId;
         this.image = image;
@@ -68,7 +75,7 @@ public final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequest, 
 
     /** Without a subscription, clients see no telemetry APIs, as with a Kafka broker that has no metrics plugin. */
     private List<ApiVersion> advertise(RequestContext context, ApiVersionsRequest request) {
-        if (Subscriptions.in(image.get()).names().isEmpty()) {
+        if (!collectsTelemetry.getAsBoolean()) {
             return withoutTelemetry;
         }
         if (context.apiVersion() >= SOFTWARE_VERSION) {

@@ -1,6 +1,5 @@
 package io.rowlock.broker.api;
 
-import io.rowlock.broker.telemetry.ClientIdentity;
 import io.rowlock.protocol.message.ApiVersionsRequest;
 
 /** The software that a client has named in ApiVersions, as an attachment of its connection. Event loop only. */
@@ -19,8 +18,8 @@ public final class ClientSoftware {
     }
 
     void set(ApiVersionsRequest request) {
-        name = ClientIdentity.printable(request.clientSoftwareName());
-        version = ClientIdentity.printable(request.clientSoftwareVersion());
+        name = ClientText.printable(request.clientSoftwareName());
+        version = ClientText.printable(request.clientSoftwareVersion());
     }
 
     public String name() {

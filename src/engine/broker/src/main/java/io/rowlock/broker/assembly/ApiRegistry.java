@@ -32,17 +32,17 @@ public final class ApiRegistry {
         return apis.table.build(node.image().clusterId(), node.id(), node::image, node.authorizer());
     }
 
-    ApiTable.Builder table() {
+    public ApiTable.Builder table() {
         return table;
     }
 
-    <Q extends ApiMessage, R extends ApiMessage> void serve(
+    public <Q extends ApiMessage, R extends ApiMessage> void serve(
             ApiKey key, AuthorizationRule<Q, R> rule, ApiHandler<Q, R> handler) {
         table.serve(key, rule, handler, ListenerKind.CLIENT);
     }
 
     /** Serves an API whose changes go to the audit log. */
-    <Q extends ApiMessage, R extends ApiMessage> void serveAudited(
+    public <Q extends ApiMessage, R extends ApiMessage> void serveAudited(
             ApiKey key, AuthorizationRule<Q, R> rule, ChangeAudit<Q, R> audit, ApiHandler<Q, R> handler) {
         serve(key, rule, audit.around(key, handler));
     }
@@ -51,7 +51,7 @@ public final class ApiRegistry {
      * Serves an API whose response directs clients to nodes. A node that may have been fenced disconnects the client
      * instead.
      */
-    <Q extends ApiMessage, R extends ApiMessage> void serveDiscovery(
+    public <Q extends ApiMessage, R extends ApiMessage> void serveDiscovery(
             ApiKey key, AuthorizationRule<Q, R> rule, ApiHandler<Q, R> handler) {
         serve(
                 key,

@@ -10,7 +10,6 @@ import io.rowlock.broker.backup.state.ManifestCache;
 import io.rowlock.broker.backup.upload.Uploader;
 import io.rowlock.broker.cluster.backup.BackupState;
 import io.rowlock.broker.cluster.image.MetadataImage;
-import io.rowlock.broker.erasure.BucketProgress;
 import io.rowlock.broker.metrics.BrokerMetrics;
 import io.rowlock.broker.metrics.MetricSink;
 import io.rowlock.broker.partition.remote.RemoteLogs;
@@ -18,6 +17,7 @@ import io.rowlock.log.directory.LogDirectory;
 import io.rowlock.protocol.ApiKey;
 import io.rowlock.protocol.message.BackupPartitionsRequest;
 import io.rowlock.protocol.message.BackupPartitionsResponse;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
@@ -26,10 +26,11 @@ import org.jspecify.annotations.Nullable;
 /** The backup in a bucket, and the reads of evicted records. It is created before the partitions, which depend on it. */
 public final class BackupAssembly implements FeatureAssembly {
 
-    record Parts(
+    public record Parts(
             BucketContext bucket, ManifestCache manifests, Uploader uploader, BucketLogs logs, long startedAtMillis) {}
 
     private final @Nullable Parts parts;
+    private volatile @Nullable BrokerContext node;
     private volatile @Nullable BackupCoordinator coordinator;
 
     /** @param config null if the node has no bucket */
@@ -51,8 +52,7 @@ public final class BackupAssembly implements FeatureAssembly {
     }
 
     /** Null if the node has no bucket. */
-    @Nullable
-    Parts parts() {
+    public @Nullable Parts parts() {
         return parts;
     }
 
@@ -60,18 +60,9 @@ public final class BackupAssembly implements FeatureAssembly {
         return parts == null ? RemoteLogs.NONE : parts.logs();
     }
 
-    BucketProgress progress() {
-        BackupCoordinator running = coordinator;
-        return parts == null
-                ? BucketProgress.NO_BUCKET
-                : new BucketProgress(
-                        parts.bucket().store().location(),
-                        parts.manifests().verified(),
-                        running == null ? 0 : running.collectedBelow());
-    }
-
-    /** Call it before the peer listener is created. */
-    public void servePeers(BrokerContext node) {
+    /** Completes the construction, once the partitions exist. */
+    public void attachTo(BrokerContext node) {
+        this.node = node;
         node.peers()
                 .serve(
                         ApiKey.BACKUP_PARTITIONS,
@@ -94,12 +85,9 @@ public final class BackupAssembly implements FeatureAssembly {
     }
 
     @Override
-    public void serve(ApiRegistry apis) {
-        // Clients reach the bucket through Fetch and ListOffsets.
-    }
-
-    public void start(BrokerContext node) {
+    public void start() {
         if (parts != null) {
+            BrokerContext node = Objects.requireNonNull(this.node);
             ManifestCache manifests = parts.manifests();
             node.metadata().addListener((previous, next, delta) -> manifests.refresh());
             parts.logs().start();
@@ -144,5 +132,11 @@ public final class BackupAssembly implements FeatureAssembly {
         if (running != null) {
             running.stop();
         }
+    }
+
+    /** See {@link BackupCoordinator#collectedBelow}. It is 0 before the start. */
+    public long collectedBelow() {
+        BackupCoordinator running = coordinator;
+        return running == null ? 0 : running.collectedBelow();
     }
 }

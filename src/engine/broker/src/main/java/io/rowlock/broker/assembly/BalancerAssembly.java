@@ -7,7 +7,6 @@ import io.rowlock.broker.balancer.BalancerContext;
 import io.rowlock.broker.balancer.DiskReports;
 import io.rowlock.broker.cluster.balance.BalancerState;
 import io.rowlock.broker.cluster.image.MetadataImage;
-import io.rowlock.broker.cluster.membership.Membership;
 import io.rowlock.broker.metrics.BrokerMetrics;
 import io.rowlock.broker.metrics.MetricSink;
 import io.rowlock.protocol.ApiKey;
@@ -41,7 +40,8 @@ public final class BalancerAssembly implements FeatureAssembly {
                 new DescribeBalancerHandler(node::image, node.settings()));
     }
 
-    public void start(Membership membership) {
+    @Override
+    public void joinPeers(PeerContext peers) {
         Balancer started = new Balancer(
                 new BalancerContext(
                         node.metadata(),
@@ -52,7 +52,7 @@ public final class BalancerAssembly implements FeatureAssembly {
                         node.scheduler(),
                         node.threads().readers(),
                         node::applied),
-                membership);
+                peers.membership());
         balancer = started;
         started.start();
     }

@@ -67,4 +67,8 @@ public record BrokerConfig(
     public int diskThreads() {
         return eventLoops;
     }
+
+    public CoreConfig core() {
+        return new CoreConfig(nodeId, durability, diskReserveBytes, settings, diskThreads(), journal);
+    }
 }

@@ -1,16 +1,14 @@
 package io.rowlock.broker.assembly;
 
-import io.rowlock.broker.api.topics.ServedTopics;
-import io.rowlock.broker.api.topics.TopicCreator;
 import io.rowlock.broker.cluster.MetadataAccess;
 import io.rowlock.broker.cluster.MetadataCache;
-import io.rowlock.broker.cluster.demotion.Demotion;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.config.BrokerSettings;
 import io.rowlock.broker.partition.ReplicaManager;
 import io.rowlock.broker.peer.PeerRequests;
 import io.rowlock.broker.security.acl.Authorizer;
 import io.rowlock.broker.security.quota.QuotaManager;
+import io.rowlock.log.directory.LogDirectory;
 import io.rowlock.ports.Clock;
 import io.rowlock.ports.RandomSource;
 import io.rowlock.ports.Scheduler;
@@ -20,7 +18,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * What all features of one broker share. Thread-safe.
@@ -30,10 +27,11 @@ import org.jspecify.annotations.Nullable;
  * @param isolated whether other nodes may have fenced this one, and taken over its partitions
  */
 public record BrokerContext(
-        BrokerConfig config,
+        CoreConfig config,
         BrokerPorts ports,
-        BrokerStores stores,
+        MetadataStores stores,
         BrokerThreads threads,
+        LogDirectory directory,
         Executor requestReaders,
         MetadataCache metadata,
         Supplier<BrokerSettings> settings,
@@ -43,36 +41,36 @@ public record BrokerContext(
         QuotaManager quotas,
         BooleanSupplier isolated) {
 
-    int id() {
+    public int id() {
         return config.nodeId();
     }
 
-    BrokerSettings staticSettings() {
+    public BrokerSettings staticSettings() {
         return config.settings();
     }
 
-    Clock clock() {
+    public Clock clock() {
         return ports.clock();
     }
 
-    Scheduler scheduler() {
+    public Scheduler scheduler() {
         return ports.scheduler();
     }
 
-    RandomSource random() {
+    public RandomSource random() {
         return ports.random();
     }
 
-    MetadataImage image() {
+    public MetadataImage image() {
         return metadata.image();
     }
 
-    ReplicaManager partitions() {
+    public ReplicaManager partitions() {
         return partitionServices.partitions();
     }
 
     /** Completes when this node has applied that metadata version, and serves its replicas of the named topics. */
-    CompletionStage<Void> served(long version, Collection<String> topics) {
+    public CompletionStage<Void> served(long version, Collection<String> topics) {
         return metadata.awaitVersion(version).thenCompose(seen -> partitions().settled(topics));
     }
 
@@ -81,25 +79,7 @@ public record BrokerContext(
         return served(version, List.of());
     }
 
-    MetadataAccess access() {
+    public MetadataAccess access() {
         return new MetadataAccess(stores.metadata(), metadata, this::applied);
-    }
-
-    /** Once this node is demoted, new partitions go to the healthy ones. */
-    @Nullable
-    String shortageForNewTopics() {
-        MetadataImage image = metadata.image();
-        boolean othersTakeThem = Demotion.isDemoted(image, id())
-                && image.nodes().stream().anyMatch(other -> Demotion.isHealthy(image, other.id()));
-        return othersTakeThem ? null : partitionServices.diskReserve().lowSpaceMessage();
-    }
-
-    TopicCreator newTopicCreator(ServedTopics served) {
-        return new TopicCreator(
-                stores.metadata(),
-                served,
-                clock(),
-                this::shortageForNewTopics,
-                partitionServices.contents().ignoresCase());
     }
 }

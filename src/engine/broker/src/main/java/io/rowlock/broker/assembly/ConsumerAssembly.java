@@ -7,6 +7,7 @@ import io.rowlock.broker.lag.ConsumerMonitor;
 import io.rowlock.broker.lag.ConsumerSurvey;
 import io.rowlock.broker.lag.DeadLetterMonitor;
 import io.rowlock.broker.lag.DescribeConsumersHandler;
+import io.rowlock.broker.lag.DroppedQueueRecords;
 import io.rowlock.broker.lag.HoldRelease;
 import io.rowlock.broker.lag.OffsetInspector;
 import io.rowlock.broker.lag.OvertakenFetches;
@@ -29,10 +30,10 @@ public final class ConsumerAssembly implements FeatureAssembly {
     private final RetentionHolds holds;
     private final OvertakenFetches overtaken;
     private final DeadLetterMonitor deadLetters;
+    private final DroppedQueueRecords dropped;
 
-    public ConsumerAssembly(BrokerContext node) {
+    public ConsumerAssembly(BrokerContext node, ConsumerStore store) {
         this.node = node;
-        ConsumerStore store = node.stores().groups().consumers();
         Executor readers = node.threads().readers();
         OffsetInspector inspector = new OffsetInspector(node.partitions(), readers, node.clock());
         node.peers().serve(ApiKey.INSPECT_OFFSETS, inspector);
@@ -56,6 +57,7 @@ public final class ConsumerAssembly implements FeatureAssembly {
         this.holds = new RetentionHolds(node.partitions(), inspector, release, survey, node.scheduler());
         services.retention().prepareRoundsWith(holds::refresh);
         this.overtaken = new OvertakenFetches(node.partitions(), survey, node.access());
+        this.dropped = new DroppedQueueRecords(node.access(), node.clock(), node.scheduler());
         this.deadLetters = new DeadLetterMonitor(node.partitions(), inspector, survey, node.scheduler());
     }
 
@@ -64,14 +66,19 @@ public final class ConsumerAssembly implements FeatureAssembly {
         survey.reader().addSource(name, relay);
     }
 
-    RetentionHolds holds() {
+    public DroppedQueueRecords droppedQueueRecords() {
+        return dropped;
+    }
+
+    public RetentionHolds holds() {
         return holds;
     }
 
-    OvertakenFetches overtakenFetches() {
+    public OvertakenFetches overtakenFetches() {
         return overtaken;
     }
 
+    @Override
     public void start() {
         node.metadata().addListener((before, now, change) -> holds.onChanged(change.topics()));
         monitor.start();
@@ -106,5 +113,6 @@ public final class ConsumerAssembly implements FeatureAssembly {
         holds.stop();
         release.stop();
         deadLetters.stop();
+        dropped.stop();
     }
 }

@@ -44,6 +44,7 @@ public final class DelegationTokenAssembly implements FeatureAssembly {
         return logins;
     }
 
+    @Override
     public void start() {
         if (remover != null) {
             remover.start();

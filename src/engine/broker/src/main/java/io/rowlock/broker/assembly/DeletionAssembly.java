@@ -67,6 +67,7 @@ public final class DeletionAssembly implements FeatureAssembly {
         return deletions.delete(ids);
     }
 
+    @Override
     public void start() {
         node.metadata().addListener((before, now, change) -> {
             if (!pending(change.topics()).isEmpty()) {

@@ -3,7 +3,6 @@ package io.rowlock.broker.assembly;
 import io.rowlock.broker.alert.AlertSink;
 import io.rowlock.broker.cluster.demotion.Demotion;
 import io.rowlock.broker.cluster.image.MetadataImage;
-import io.rowlock.broker.cluster.membership.Membership;
 import io.rowlock.broker.demotion.DemotionChecks;
 import io.rowlock.broker.demotion.DemotionContext;
 import io.rowlock.broker.demotion.DiskProbe;
@@ -11,14 +10,12 @@ import io.rowlock.broker.doctor.DiskAlerts;
 import io.rowlock.broker.metrics.BrokerMetrics;
 import io.rowlock.broker.metrics.MetricSink;
 import io.rowlock.broker.partition.isr.IsrChangeLog;
-import io.rowlock.log.directory.LogDirectory;
 import io.rowlock.protocol.ApiKey;
 import io.rowlock.protocol.message.ReportSlowDiskRequest;
 import io.rowlock.protocol.message.ReportSlowDiskResponse;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /** The demotion of sick nodes, and the reports of ISR changes. */
@@ -26,13 +23,11 @@ public final class DemotionAssembly implements FeatureAssembly {
     private static final System.Logger LOG = System.getLogger(DemotionAssembly.class.getName());
 
     private final BrokerContext node;
-    private final LogDirectory directory;
     private final IsrChangeLog isrChanges;
     private volatile @Nullable DemotionChecks checks;
 
-    public DemotionAssembly(BrokerContext node, LogDirectory directory) {
+    public DemotionAssembly(BrokerContext node) {
         this.node = node;
-        this.directory = directory;
         this.isrChanges = new IsrChangeLog(node.id());
         node.peers().serve(ApiKey.REPORT_SLOW_DISK, this::handle);
     }
@@ -46,15 +41,16 @@ public final class DemotionAssembly implements FeatureAssembly {
                         .setErrorMessage("its peer is starting"));
     }
 
-    public void start(Membership membership, Executor probeThread) {
+    @Override
+    public void joinPeers(PeerContext peers) {
         DemotionChecks started = new DemotionChecks(new DemotionContext(
-                membership,
+                peers.membership(),
                 node.metadata(),
                 node.stores().metadata(),
                 node.stores().leadership(),
                 node.peers(),
                 node.settings(),
-                new DiskProbe(directory.disk(), directory.volumes(), probeThread, node.clock()),
+                new DiskProbe(node.directory().disk(), node.directory().volumes(), peers.probeThread(), node.clock()),
                 node.partitionServices().diskReserve(),
                 node.partitionServices()::relieveFullDisks,
                 node.clock(),

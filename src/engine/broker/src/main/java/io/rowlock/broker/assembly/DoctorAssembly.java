@@ -6,8 +6,11 @@ import io.rowlock.broker.api.AuthorizationRule;
 import io.rowlock.broker.cluster.loss.Loss;
 import io.rowlock.broker.cluster.store.RollCallException;
 import io.rowlock.broker.doctor.DescribeProblemsHandler;
+import io.rowlock.broker.metrics.MetricSink;
 import io.rowlock.broker.partition.storage.Durability;
 import io.rowlock.broker.stats.NodeStats;
+import io.rowlock.broker.stats.TrafficHistory;
+import io.rowlock.broker.telemetry.PushingClients;
 import io.rowlock.ports.async.Stages;
 import io.rowlock.protocol.ApiKey;
 import io.rowlock.protocol.ErrorCode;
@@ -18,9 +21,48 @@ import io.rowlock.protocol.message.DescribeProblemsRequest;
 import io.rowlock.protocol.message.DescribeProblemsResponse;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 
-/** The APIs of {@code rowlock doctor}. */
-public record DoctorAssembly(BrokerContext node, NodeStats stats, BrokerLease lease) implements FeatureAssembly {
+/** The APIs of {@code rowlock doctor}, and the metrics that other nodes read from this one. */
+public final class DoctorAssembly implements FeatureAssembly {
+
+    private final BrokerContext node;
+    private final BrokerLease lease;
+    private final NodeStats stats;
+
+    /**
+     * @param metrics writes the metrics of the whole broker
+     * @param alerts reports the problems of the whole broker
+     */
+    public DoctorAssembly(
+            BrokerContext node,
+            BrokerLease lease,
+            Consumer<MetricSink> metrics,
+            Consumer<AlertSink> alerts,
+            PushingClients clients) {
+        this.node = node;
+        this.lease = lease;
+        this.stats = new NodeStats(
+                node.id(),
+                node::image,
+                node.settings(),
+                node.peers(),
+                node.clock(),
+                node.threads().readers(),
+                metrics,
+                alerts,
+                new TrafficHistory(node.clock(), node.partitions().traffic()),
+                clients);
+    }
+
+    public NodeStats stats() {
+        return stats;
+    }
+
+    @Override
+    public void start() {
+        stats.traffic().start(node.scheduler());
+    }
 
     @Override
     public void serve(ApiRegistry apis) {

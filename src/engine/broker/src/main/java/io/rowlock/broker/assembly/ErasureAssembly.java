@@ -2,24 +2,24 @@ package io.rowlock.broker.assembly;
 
 import io.rowlock.broker.alert.AlertSink;
 import io.rowlock.broker.backup.spi.BackupConfig;
+import io.rowlock.broker.erasure.BucketProgress;
 import io.rowlock.broker.erasure.ErasureContext;
 import io.rowlock.broker.erasure.ErasureCoordinator;
 import io.rowlock.broker.erasure.ErasureService;
-import io.rowlock.log.directory.LogDirectory;
 import io.rowlock.protocol.ApiKey;
+import org.jspecify.annotations.Nullable;
 
 /** The erasure of deleted records. */
 public final class ErasureAssembly implements FeatureAssembly {
 
     private final ErasureCoordinator coordinator;
 
-    public ErasureAssembly(BrokerContext node, LogDirectory directory, BackupAssembly backup) {
-        BackupConfig bucket = node.config().backup();
+    public ErasureAssembly(BrokerContext node, BackupAssembly backup, @Nullable BackupConfig bucket) {
         ErasureContext context = new ErasureContext(
                 node.id(),
                 node.access(),
                 node.settings(),
-                backup::progress,
+                () -> progressOf(backup),
                 bucket == null ? Long.MAX_VALUE : bucket.retention().toMillis() / 4,
                 node.config().diskReserveBytes(),
                 node.clock(),
@@ -31,12 +31,21 @@ public final class ErasureAssembly implements FeatureAssembly {
                         ApiKey.ERASE_DELETED,
                         new ErasureService(
                                 context,
-                                directory,
+                                node.directory(),
                                 node.partitions(),
                                 node.partitionServices().cleaner(),
                                 backup.remoteLogs()));
     }
 
+    private static BucketProgress progressOf(BackupAssembly backup) {
+        BackupAssembly.Parts parts = backup.parts();
+        return parts == null
+                ? BucketProgress.NO_BUCKET
+                : new BucketProgress(
+                        parts.bucket().store().location(), parts.manifests().verified(), backup.collectedBelow());
+    }
+
+    @Override
     public void start() {
         coordinator.start();
     }

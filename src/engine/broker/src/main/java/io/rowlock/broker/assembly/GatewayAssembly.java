@@ -5,7 +5,6 @@ import io.rowlock.broker.gateway.CallerLogins;
 import io.rowlock.broker.gateway.CallerThrottles;
 import io.rowlock.broker.gateway.RequestForwarder;
 import io.rowlock.broker.wire.GatewayService;
-import io.rowlock.net.peer.PeerNetwork;
 import io.rowlock.protocol.ApiKey;
 import java.util.concurrent.CompletionStage;
 
@@ -35,9 +34,9 @@ public final class GatewayAssembly implements FeatureAssembly {
         return service;
     }
 
-    /** Starts forwarding requests to other nodes. */
-    public void start(PeerNetwork network) {
-        forwarder.start(network);
+    @Override
+    public void joinPeers(PeerContext peers) {
+        forwarder.start(peers.network());
         node.metadata().addListener((before, now, delta) -> forwarder.closeStalePools());
     }
 

@@ -22,7 +22,7 @@ final class JournalService {
     private final JournalCommitter committer;
 
     JournalService(
-            BrokerConfig config,
+            CoreConfig config,
             BrokerPorts ports,
             BrokerThreads threads,
             LogDirectory directory,

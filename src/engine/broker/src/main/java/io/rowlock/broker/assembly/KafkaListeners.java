@@ -23,7 +23,7 @@ public final class KafkaListeners {
 
     private static final int BACKLOG = 1024;
     /** Each peer has 1 connection per API, or 2 until a broken one is detected. Gateways may use half of the limit. */
-    static final int PEER_CONNECTIONS_MAX = 1000;
+    public static final int PEER_CONNECTIONS_MAX = 1000;
     /** The memory for requests from peers, separate from that for clients. */
     private static final long PEER_REQUEST_BYTES = 64 << 20;
 
@@ -31,6 +31,7 @@ public final class KafkaListeners {
     private static final long OTHER_DIRECT_BYTES = 96 << 20;
 
     private final BrokerContext node;
+    private final int eventLoops;
     private final Authenticator authenticator;
     private final GatewayService gateway;
     private final NodeDescription description;
@@ -41,12 +42,14 @@ public final class KafkaListeners {
     /** @param log the log for client errors */
     public KafkaListeners(
             BrokerContext node,
+            int eventLoops,
             SecurityAssembly security,
             GatewayAssembly gateway,
             NodeDescription description,
             ConnectionMetrics metrics,
             BoundedLog log) {
         this.node = node;
+        this.eventLoops = eventLoops;
         this.authenticator = security.authenticator();
         this.gateway = gateway.service();
         this.description = description;
@@ -57,7 +60,7 @@ public final class KafkaListeners {
                         .withFrameBytesMax(frameBytesMax(settings))
                         .withIdleMax(Duration.ofMillis(Math.max(0, settings.connectionsMaxIdleMs()))),
                 new MemoryBudget(requestBytesMax(settings)),
-                Buffers.pool(node.config().eventLoops()),
+                Buffers.pool(eventLoops),
                 log);
         this.peerConnections = new ConnectionResources(
                 ConnectionLimits.defaults(), new MemoryBudget(PEER_REQUEST_BYTES), connections.allocator(), log);
@@ -95,7 +98,7 @@ public final class KafkaListeners {
         TcpServer.Settings settings = new TcpServer.Settings(
                 address.host(),
                 address.port(),
-                node.config().eventLoops(),
+                eventLoops,
                 () -> node.settings().get().maxConnections(),
                 BACKLOG);
         gateway.open(new GatewayService.Pipeline(
@@ -125,8 +128,8 @@ public final class KafkaListeners {
     /** The listener for peers, not started yet. The limits on client connections do not apply to it. */
     public KafkaListener forPeers(Vertx vertx, ListenerAddress address, ApiTable apis) {
         description.addPeerListener(address.name(), address.host(), address.port());
-        TcpServer.Settings settings = new TcpServer.Settings(
-                address.host(), address.port(), node.config().eventLoops(), PEER_CONNECTIONS_MAX, BACKLOG);
+        TcpServer.Settings settings =
+                new TcpServer.Settings(address.host(), address.port(), eventLoops, PEER_CONNECTIONS_MAX, BACKLOG);
         return metrics.register(
                 ListenerKind.PEER,
                 new KafkaListener(

@@ -5,6 +5,7 @@ import io.rowlock.broker.api.AuthorizationRule;
 import io.rowlock.broker.api.audit.ChangeAudit;
 import io.rowlock.broker.cluster.link.LinkDefinition;
 import io.rowlock.broker.cluster.placement.TopicService;
+import io.rowlock.broker.group.GroupCoordinator;
 import io.rowlock.broker.link.acl.AclCopier;
 import io.rowlock.broker.link.control.KeyExchange;
 import io.rowlock.broker.link.control.LinkCoordinator;
@@ -37,6 +38,7 @@ import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -49,14 +51,17 @@ public final class LinkAssembly implements FeatureAssembly {
             LinkedPartitions partitions, LinkCoordinator coordinator, LinkRequests requests, KeyExchange keys) {}
 
     private final BrokerContext node;
-    private final CoordinatorAssembly coordinators;
+    private final GroupCoordinator groups;
     private final TopicService topics;
+    private final Supplier<LinkPorts> hostPorts;
     private volatile @Nullable Running running;
 
-    public LinkAssembly(BrokerContext node, CoordinatorAssembly coordinators, TopicService topics) {
+    public LinkAssembly(
+            BrokerContext node, GroupCoordinator groups, TopicService topics, Supplier<LinkPorts> hostPorts) {
+        this.hostPorts = hostPorts;
         this.topics = topics;
         this.node = node;
-        this.coordinators = coordinators;
+        this.groups = groups;
         PeerRequests peers = node.peers();
         peers.serve(ApiKey.ALTER_LINK, (AlterLinkRequest request) -> alter(links -> links.alter(request)));
         peers.serve(
@@ -126,8 +131,10 @@ public final class LinkAssembly implements FeatureAssembly {
         return parts == null ? CompletableFuture.completedFuture(otherwise) : call.apply(parts);
     }
 
-    /** Call it once, after the group coordinator has started. */
-    public void start(LinkPorts ports) {
+    /** Links start last, because they store offsets through the group coordinator. */
+    @Override
+    public void startServing() {
+        LinkPorts ports = hostPorts.get();
         List<MetadataCopier> copiers = new ArrayList<>(ports.copiers());
         copiers.add(new AclCopier(node.stores().metadata(), node::image, node.clock()::wallMillis));
         LinkEnvironment environment = new LinkEnvironment(
@@ -137,7 +144,7 @@ public final class LinkAssembly implements FeatureAssembly {
                 node.settings(),
                 node.partitions(),
                 node.partitionServices().logStarts(),
-                coordinators.groups(),
+                groups,
                 node.peers(),
                 node.threads().readers(),
                 node.clock(),

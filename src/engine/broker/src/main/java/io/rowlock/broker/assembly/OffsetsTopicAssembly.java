@@ -1,6 +1,7 @@
 package io.rowlock.broker.assembly;
 
 import io.rowlock.broker.api.topics.AutoTopicCreation;
+import io.rowlock.broker.coordinator.store.group.GroupStore;
 import io.rowlock.broker.offsetstopic.OffsetsPublisher;
 
 /** The publisher of {@code __consumer_offsets}. */
@@ -9,13 +10,13 @@ public final class OffsetsTopicAssembly implements FeatureAssembly {
     private final BrokerContext node;
     private final OffsetsPublisher publisher;
 
-    public OffsetsTopicAssembly(BrokerContext node, AutoTopicCreation autoCreation) {
+    public OffsetsTopicAssembly(BrokerContext node, GroupStore store, AutoTopicCreation autoCreation) {
         this.node = node;
         this.publisher = new OffsetsPublisher(new OffsetsPublisher.Environment(
                 node.id(),
                 node::image,
                 node.settings(),
-                node.stores().groups(),
+                store,
                 node.partitions(),
                 autoCreation,
                 node.clock(),
@@ -23,7 +24,7 @@ public final class OffsetsTopicAssembly implements FeatureAssembly {
                 node.threads().readers()));
     }
 
-    /** Call it after the listener for the dynamic settings is registered. */
+    @Override
     public void start() {
         node.metadata().addListener((previous, next, delta) -> publisher.startIfEnabled());
         publisher.startIfEnabled();

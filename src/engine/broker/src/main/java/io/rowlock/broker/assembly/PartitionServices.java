@@ -81,9 +81,9 @@ public final class PartitionServices {
     private final RecoveryReporter recoveryReporter;
 
     public PartitionServices(
-            BrokerConfig config,
+            CoreConfig config,
             BrokerPorts ports,
-            BrokerStores stores,
+            MetadataStores stores,
             BrokerLease lease,
             BrokerThreads threads,
             LogDirectory directory,

@@ -3,7 +3,6 @@ package io.rowlock.broker.assembly;
 import io.rowlock.broker.api.DisconnectWhenIsolated;
 import io.rowlock.broker.api.LeaderHints;
 import io.rowlock.broker.api.OffsetForLeaderEpochHandler;
-import io.rowlock.broker.api.audit.AdminChanges;
 import io.rowlock.broker.api.authorization.RecordAuthorization;
 import io.rowlock.broker.api.fetch.FetchHandler;
 import io.rowlock.broker.api.fetch.FetchSessionQuota;
@@ -30,12 +29,12 @@ public final class RecordAssembly implements FeatureAssembly {
 
     public RecordAssembly(
             BrokerContext node,
-            CoordinatorAssembly coordinators,
+            TransactionService transactions,
             ConsumerAssembly consumers,
             long fetchSessionBytesMax) {
         this.node = node;
         this.overtaken = consumers.overtakenFetches();
-        this.transactions = coordinators.transactions();
+        this.transactions = transactions;
         this.fetchSessionBytesMax = fetchSessionBytesMax;
     }
 
@@ -83,7 +82,7 @@ public final class RecordAssembly implements FeatureAssembly {
         apis.serveAudited(
                 ApiKey.DELETE_RECORDS,
                 RecordAuthorization.deleteRecords(),
-                AdminChanges::deleteRecords,
+                DeleteRecordsHandler::audit,
                 new DeleteRecordsHandler(partitions, node.partitionServices().logStarts(), node.access()));
         apis.serve(
                 ApiKey.OFFSET_FOR_LEADER_EPOCH,

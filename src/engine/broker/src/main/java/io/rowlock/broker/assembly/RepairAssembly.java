@@ -10,7 +10,6 @@ import io.rowlock.broker.repair.RepairReadService;
 import io.rowlock.broker.repair.ReplicaRepairs;
 import io.rowlock.broker.repair.Scrubber;
 import io.rowlock.broker.repair.SkippedSegmentLosses;
-import io.rowlock.log.directory.LogDirectory;
 import io.rowlock.log.directory.SkippedSegments;
 import io.rowlock.protocol.ApiKey;
 import io.rowlock.protocol.acl.AclOperation;
@@ -26,7 +25,7 @@ public final class RepairAssembly implements FeatureAssembly {
     private final Scrubber scrubber;
     private final SkippedSegmentLosses skipped;
 
-    public RepairAssembly(BrokerContext node, LogDirectory directory) {
+    public RepairAssembly(BrokerContext node) {
         this.node = node;
         RepairContext context = new RepairContext(
                 node.id(),
@@ -38,8 +37,15 @@ public final class RepairAssembly implements FeatureAssembly {
                 node.clock(),
                 node.scheduler());
         this.repairs = new ReplicaRepairs(context);
-        this.scrubber = new Scrubber(context, node.partitions(), node.settings(), directory.disk(), directory.root());
-        this.skipped = new SkippedSegmentLosses(context, new SkippedSegments(directory.disk(), directory.root()));
+        this.scrubber = new Scrubber(
+                context,
+                node.partitions(),
+                node.settings(),
+                node.directory().disk(),
+                node.directory().root());
+        this.skipped = new SkippedSegmentLosses(
+                context,
+                new SkippedSegments(node.directory().disk(), node.directory().root()));
         node.partitionServices().damage().subscribe(repairs);
         node.peers()
                 .serve(
@@ -47,6 +53,7 @@ public final class RepairAssembly implements FeatureAssembly {
                         new RepairReadService(node.partitions(), node.threads().readers()));
     }
 
+    @Override
     public void start() {
         scrubber.start();
         skipped.start();

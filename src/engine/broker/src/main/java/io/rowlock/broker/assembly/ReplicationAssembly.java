@@ -4,7 +4,6 @@ import io.rowlock.broker.api.AuthorizationRule;
 import io.rowlock.broker.api.ListenerKind;
 import io.rowlock.broker.api.fetch.FetchSessionQuota;
 import io.rowlock.broker.api.fetch.ReplicaFetchHandler;
-import io.rowlock.broker.cluster.election.PeerObserver;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.config.topic.TopicConfigs;
 import io.rowlock.broker.partition.ReplicaManager;
@@ -12,10 +11,7 @@ import io.rowlock.broker.replication.FetcherContext;
 import io.rowlock.broker.replication.FetcherLimits;
 import io.rowlock.broker.replication.ReplicaFetcherManager;
 import io.rowlock.broker.replication.ReplicationThrottle;
-import io.rowlock.net.peer.PeerNetwork;
 import io.rowlock.protocol.ApiKey;
-import java.util.concurrent.CompletionStage;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -23,11 +19,13 @@ import org.jspecify.annotations.Nullable;
 public final class ReplicationAssembly implements FeatureAssembly {
 
     private final BrokerContext node;
+    private final int fetchSessionsMax;
     private final long fetchSessionBytesMax;
     private volatile @Nullable ReplicaFetcherManager fetchers;
 
-    public ReplicationAssembly(BrokerContext node, long fetchSessionBytesMax) {
+    public ReplicationAssembly(BrokerContext node, int fetchSessionsMax, long fetchSessionBytesMax) {
         this.node = node;
+        this.fetchSessionsMax = fetchSessionsMax;
         this.fetchSessionBytesMax = fetchSessionBytesMax;
     }
 
@@ -46,7 +44,7 @@ public final class ReplicationAssembly implements FeatureAssembly {
                                 node.requestReaders(),
                                 node.clock(),
                                 node.random(),
-                                new FetchSessionQuota(KafkaListeners.PEER_CONNECTIONS_MAX, fetchSessionBytesMax),
+                                new FetchSessionQuota(fetchSessionsMax, fetchSessionBytesMax),
                                 image,
                                 node.id(),
                                 new ReplicationThrottle(
@@ -60,15 +58,15 @@ public final class ReplicationAssembly implements FeatureAssembly {
                         ListenerKind.PEER);
     }
 
-    public void start(
-            PeerNetwork network, LongSupplier brokerEpoch, PeerObserver peers, CompletionStage<Void> reached) {
+    @Override
+    public void joinPeers(PeerContext peers) {
         FetcherContext fetcherContext = new FetcherContext(
                 node.id(),
-                brokerEpoch,
+                peers.membership()::brokerEpoch,
                 node::image,
                 node.metadata()::refresh,
-                peers,
-                network,
+                peers.observer(),
+                peers.network(),
                 node.clock(),
                 node.scheduler(),
                 node.random(),
@@ -82,7 +80,7 @@ public final class ReplicationAssembly implements FeatureAssembly {
                         node.clock()));
         ReplicaFetcherManager started = new ReplicaFetcherManager(node.partitions(), fetcherContext);
         fetchers = started;
-        started.start(reached);
+        started.start(peers.reached());
         node.metadata().addListener(started::apply);
     }
 

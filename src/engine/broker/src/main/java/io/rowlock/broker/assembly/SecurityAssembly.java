@@ -16,12 +16,16 @@ import io.rowlock.broker.metrics.MetricSink;
 import io.rowlock.broker.security.peer.AuthenticatedNetwork;
 import io.rowlock.broker.security.peer.PeerAuthenticator;
 import io.rowlock.broker.security.sasl.Authenticator;
+import io.rowlock.broker.security.sasl.InitialUser;
 import io.rowlock.net.peer.PeerNetwork;
 import io.rowlock.protocol.ApiKey;
 import io.rowlock.protocol.acl.AclOperation;
 import io.rowlock.protocol.message.RotateClusterSecretRequest;
 import io.rowlock.protocol.message.RotateClusterSecretResponse;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 
 /** Logins, and the APIs and metrics of users, ACLs, quotas and the cluster secret. */
 public final class SecurityAssembly implements FeatureAssembly {
@@ -46,7 +50,7 @@ public final class SecurityAssembly implements FeatureAssembly {
                                 CompletableFuture.completedFuture(RotateClusterSecretHandler.describe(node.image())));
     }
 
-    /** Registers the metadata listener. Call it before the node connects to a peer. */
+    @Override
     public void start() {
         node.metadata().addListener(authenticator.peers()::onChange);
     }
@@ -101,5 +105,16 @@ public final class SecurityAssembly implements FeatureAssembly {
         node.authorizer()
                 .readDenials((api, count) ->
                         sink.value(BrokerMetrics.AUTHORIZATION_DENIALS, count.longValue(), api.apiName()));
+    }
+
+    /** Creates those of the users that do not exist, and completes when this node knows them. */
+    public CompletionStage<Void> createMissing(List<InitialUser> users, Executor steps) {
+        CompletionStage<Void> created = CompletableFuture.completedFuture(null);
+        for (InitialUser user : users) {
+            created = created.thenComposeAsync(
+                            previous -> user.createIfMissing(node.stores().metadata()), steps)
+                    .thenCompose(node.metadata()::awaitVersion);
+        }
+        return created;
     }
 }

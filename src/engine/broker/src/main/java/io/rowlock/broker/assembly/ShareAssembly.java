@@ -8,29 +8,37 @@ import io.rowlock.broker.api.sharefetch.ShareApis;
 import io.rowlock.broker.api.sharefetch.ShareSessions;
 import io.rowlock.broker.api.topics.AutoTopicCreation;
 import io.rowlock.broker.coordinator.store.group.GroupType;
+import io.rowlock.broker.coordinator.store.share.SharePartitionKey;
+import io.rowlock.broker.coordinator.store.share.ShareStateStore;
 import io.rowlock.broker.group.GroupCoordinator;
 import io.rowlock.broker.group.share.ShareGroup;
-import io.rowlock.broker.lag.DroppedQueueRecords;
 import io.rowlock.broker.metrics.MetricSink;
 import io.rowlock.broker.share.SharePartitions;
 import io.rowlock.broker.share.deadletter.DeadLetterAppendService;
 import io.rowlock.broker.share.deadletter.DeadLetterWriter;
+import io.rowlock.broker.share.records.InFlightRecords;
 import io.rowlock.protocol.ApiKey;
 import java.util.concurrent.Executor;
+import java.util.function.BiConsumer;
 
 /** Share groups, their share-partitions and their dead letters. */
 public final class ShareAssembly implements FeatureAssembly {
 
     private final DeadLetterWriter deadLetters;
-    private final DroppedQueueRecords dropped;
     private final BrokerContext node;
     private final GroupCoordinator groups;
     private final ShareApis shareApis;
     private final SharePartitions shares;
 
-    public ShareAssembly(BrokerContext node, CoordinatorAssembly coordinators, AutoTopicCreation autoCreation) {
+    /** @param dropped receives the records that a queue gives up */
+    public ShareAssembly(
+            BrokerContext node,
+            ShareStateStore store,
+            GroupCoordinator groups,
+            AutoTopicCreation autoCreation,
+            BiConsumer<SharePartitionKey, InFlightRecords.Dropped> dropped) {
         this.node = node;
-        this.groups = coordinators.groups();
+        this.groups = groups;
         groups.register(GroupType.SHARE, ShareGroup::new);
         Executor readers = node.threads().readers();
         // The coordinator of a share group computes its lag.
@@ -43,12 +51,11 @@ public final class ShareAssembly implements FeatureAssembly {
                 node.peers(),
                 readers,
                 node.clock()));
-        this.dropped = new DroppedQueueRecords(node.access(), node.clock(), node.scheduler());
         this.shares = new SharePartitions(new SharePartitions.Environment(
                 node.partitions(),
-                node.stores().groups().shares(),
+                store,
                 deadLetters,
-                dropped::add,
+                dropped,
                 node::image,
                 node.settings(),
                 node.threads().owners().get(0),
@@ -73,14 +80,9 @@ public final class ShareAssembly implements FeatureAssembly {
         shareApis.read(sink);
     }
 
-    /** See {@link SharePartitions#beginShutdown}. */
+    @Override
     public void beginShutdown() {
         shares.beginShutdown();
-    }
-
-    @Override
-    public void stop() {
-        dropped.stop();
     }
 
     @Override

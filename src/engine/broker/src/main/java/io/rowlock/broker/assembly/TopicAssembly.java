@@ -2,7 +2,6 @@ package io.rowlock.broker.assembly;
 
 import io.rowlock.broker.alert.AlertSink;
 import io.rowlock.broker.api.AuthorizationRule;
-import io.rowlock.broker.api.audit.AdminChanges;
 import io.rowlock.broker.api.authorization.TopicAuthorization;
 import io.rowlock.broker.api.metadata.DescribeTopicPartitionsHandler;
 import io.rowlock.broker.api.metadata.MetadataHandler;
@@ -13,13 +12,17 @@ import io.rowlock.broker.api.topics.CreatePartitionsHandler;
 import io.rowlock.broker.api.topics.CreateTopicsHandler;
 import io.rowlock.broker.api.topics.DeleteTopicsHandler;
 import io.rowlock.broker.api.topics.PartitionAdder;
+import io.rowlock.broker.api.topics.ServedTopics;
+import io.rowlock.broker.api.topics.TopicAudit;
 import io.rowlock.broker.api.topics.TopicCreator;
 import io.rowlock.broker.api.topics.TopicDeleter;
+import io.rowlock.broker.cluster.demotion.Demotion;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.store.MetadataStore;
 import io.rowlock.broker.config.BrokerSettings;
 import io.rowlock.protocol.ApiKey;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** The APIs that describe, create, extend and delete topics. */
 public final class TopicAssembly implements FeatureAssembly {
@@ -34,14 +37,14 @@ public final class TopicAssembly implements FeatureAssembly {
         this.deletion = deletion;
         this.node = node;
         this.restores = new AwaitedRestores(node.clock());
-        this.creator = node.newTopicCreator(node::served);
+        this.creator = newTopicCreator(node::served);
         this.createTopics = new CreateTopicsHandler(node::image, node.settings(), creator, node.clock(), node.random());
     }
 
     /** Creates the topics that the node's own writers lack. It does not wait for their logs, because those writers retry. */
     public AutoTopicCreation newAutoCreation() {
         TopicCreator background =
-                node.newTopicCreator((version, topics) -> node.metadata().awaitVersion(version));
+                newTopicCreator((version, topics) -> node.metadata().awaitVersion(version));
         return new AutoTopicCreation(node.staticSettings(), background, node.random(), restores);
     }
 
@@ -56,22 +59,22 @@ public final class TopicAssembly implements FeatureAssembly {
         MetadataStore store = node.stores().metadata();
         TopicDeleter deleter = new TopicDeleter(deletion, node::served, creator, node.clock());
         PartitionAdder adder = new PartitionAdder(
-                store, image, node::served, node.clock(), node.random(), node::shortageForNewTopics, node.settings());
+                store, image, node::served, node.clock(), node.random(), this::shortageForNewTopics, node.settings());
         AutoTopicCreation autoCreation = new AutoTopicCreation(settings, creator, node.random(), restores);
         apis.serveDiscovery(
                 ApiKey.METADATA, AuthorizationRule.inHandler(), new MetadataHandler(image, node.id(), autoCreation));
         apis.serveAudited(
-                ApiKey.CREATE_TOPICS, TopicAuthorization.createTopics(), AdminChanges::createTopics, createTopics);
+                ApiKey.CREATE_TOPICS, TopicAuthorization.createTopics(), TopicAudit::createTopics, createTopics);
         apis.serveAudited(
                 ApiKey.CREATE_PARTITIONS,
                 TopicAuthorization.createPartitions(),
-                AdminChanges::createPartitions,
+                TopicAudit::createPartitions,
                 new CreatePartitionsHandler(
                         adder, new CompactedTopicGuard(image, node.settings(), node.peers())::guarded));
         apis.serveAudited(
                 ApiKey.DELETE_TOPICS,
                 TopicAuthorization.deleteTopics(image),
-                AdminChanges::deleteTopics,
+                TopicAudit::deleteTopics,
                 new DeleteTopicsHandler(image, settings, deleter));
         apis.serveDiscovery(
                 ApiKey.DESCRIBE_TOPIC_PARTITIONS,
@@ -82,5 +85,22 @@ public final class TopicAssembly implements FeatureAssembly {
     @Override
     public void report(AlertSink alerts) {
         restores.report(node.image(), alerts);
+    }
+
+    private TopicCreator newTopicCreator(ServedTopics served) {
+        return new TopicCreator(
+                node.stores().metadata(),
+                served,
+                node.clock(),
+                this::shortageForNewTopics,
+                node.partitionServices().contents().ignoresCase());
+    }
+
+    /** Once this node is demoted, new partitions go to the healthy ones. */
+    private @Nullable String shortageForNewTopics() {
+        MetadataImage image = node.image();
+        boolean othersTakeThem = Demotion.isDemoted(image, node.id())
+                && image.nodes().stream().anyMatch(other -> Demotion.isHealthy(image, other.id()));
+        return othersTakeThem ? null : node.partitionServices().diskReserve().lowSpaceMessage();
     }
 }

@@ -32,7 +32,7 @@ public final class TopicRestoreAssembly implements FeatureAssembly {
     private final @Nullable Parts parts;
 
     public TopicRestoreAssembly(
-            BrokerContext node, BackupAssembly backup, TopicService topics, DeletionAssembly lastStep) {
+            BrokerContext node, BackupAssembly backup, TopicService topics, TopicDeleter.Deletion lastStep) {
         this.node = node;
         BackupAssembly.Parts bucket = backup.parts();
         this.parts = bucket == null
@@ -49,15 +49,21 @@ public final class TopicRestoreAssembly implements FeatureAssembly {
     }
 
     private static TopicDeletions deletions(
-            BrokerContext node, BackupAssembly.Parts bucket, DeletionAssembly lastStep) {
+            BrokerContext node, BackupAssembly.Parts bucket, TopicDeleter.Deletion lastStep) {
         return new TopicDeletions(
-                bucket.bucket(), bucket.manifests(), node.access(), node.peers(), node.settings(), lastStep::delete);
+                bucket.bucket(),
+                bucket.manifests(),
+                node.access(),
+                node.peers(),
+                node.settings(),
+                lastStep::deleteTopics);
     }
 
     /** How this node deletes topics. */
-    public static TopicDeleter.Deletion deletion(BrokerContext node, BackupAssembly backup, DeletionAssembly lastStep) {
+    public static TopicDeleter.Deletion deletion(
+            BrokerContext node, BackupAssembly backup, TopicDeleter.Deletion lastStep) {
         BackupAssembly.Parts bucket = backup.parts();
-        return bucket == null ? lastStep::delete : deletions(node, bucket, lastStep)::delete;
+        return bucket == null ? lastStep : deletions(node, bucket, lastStep)::delete;
     }
 
     @Override
@@ -119,6 +125,7 @@ public final class TopicRestoreAssembly implements FeatureAssembly {
                                 .toList()))));
     }
 
+    @Override
     public void start() {
         if (parts != null) {
             parts.finisher().start();

@@ -2,6 +2,7 @@ package io.rowlock.broker.telemetry;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.rowlock.broker.api.ClientText;
 import java.nio.ByteBuffer;
 import java.util.Base64;
 import java.util.List;
@@ -22,22 +23,9 @@ public record ClientIdentity(
         String address,
         int port) {
 
-    static final int MAX_TEXT_LENGTH = 255;
-    private static final int KEPT_LENGTH = 200;
-
     public ClientIdentity {
-        principal = printable(principal);
-        clientId = printable(clientId);
-    }
-
-    /** Shortens a long text and replaces control characters. A changed text gets a hash, so that it stays distinct. */
-    public static String printable(String text) {
-        if (text.length() <= MAX_TEXT_LENGTH && text.chars().noneMatch(Character::isISOControl)) {
-            return text;
-        }
-        int end = Math.min(text.length(), KEPT_LENGTH);
-        String start = text.substring(0, Character.isHighSurrogate(text.charAt(end - 1)) ? end - 1 : end);
-        return Series.withoutControls(start) + "~" + UUID.nameUUIDFromBytes(text.getBytes(UTF_8));
+        principal = ClientText.printable(principal);
+        clientId = ClientText.printable(clientId);
     }
 
     /** Identifies the client. It depends on the principal, because a client can send any instance id. */

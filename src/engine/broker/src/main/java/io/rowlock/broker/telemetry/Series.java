@@ -1,5 +1,6 @@
 package io.rowlock.broker.telemetry;
 
+import io.rowlock.broker.api.ClientText;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -46,7 +47,8 @@ public record Series(String name, Map<String, String> labels) {
         Map<String, String> labels = new TreeMap<>();
         for (Map.Entry<String, String> attribute : attributes) {
             if (!attribute.getValue().isEmpty()
-                    && labels.put(labelName(attribute.getKey()), withoutControls(attribute.getValue())) != null) {
+                    && labels.put(labelName(attribute.getKey()), ClientText.withoutControls(attribute.getValue()))
+                            != null) {
                 return null;
             }
         }
@@ -64,10 +66,6 @@ public record Series(String name, Map<String, String> labels) {
 
     private static String identifier(String text) {
         return replace(text, c -> c > 'z' || !Character.isLetterOrDigit(c), '_');
-    }
-
-    static String withoutControls(String text) {
-        return replace(text, Character::isISOControl, ' ');
     }
 
     private static String replace(String text, IntPredicate unwanted, char replacement) {

@@ -2,6 +2,7 @@ package io.rowlock.broker.telemetry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rowlock.broker.api.ClientText;
 import io.rowlock.broker.cluster.ManualTime;
 import io.rowlock.broker.metrics.LatencyHistogram;
 import io.rowlock.broker.metrics.Metric;
@@ -64,7 +65,7 @@ class PushingClientsTest {
 
     @Test
     void principalsStayDistinctWhenTheyAreShortenedOrCleaned() {
-        String start = "x".repeat(ClientIdentity.MAX_TEXT_LENGTH);
+        String start = "x".repeat(ClientText.MAX_TEXT_LENGTH);
         assertThat(Stream.of(start, start + "a", start + "b", "a\n", "a\r", "a ")
                         .map(name -> client(name, 1).principal()))
                 .doesNotHaveDuplicates()

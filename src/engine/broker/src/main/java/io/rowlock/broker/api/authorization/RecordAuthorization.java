@@ -9,16 +9,13 @@ import static io.rowlock.broker.api.authorization.AuthorizationRules.withTopicId
 import static io.rowlock.protocol.acl.AclOperation.CLUSTER_ACTION;
 import static io.rowlock.protocol.acl.AclOperation.DELETE;
 import static io.rowlock.protocol.acl.AclOperation.DESCRIBE;
-import static io.rowlock.protocol.acl.AclOperation.IDEMPOTENT_WRITE;
 import static io.rowlock.protocol.acl.AclOperation.READ;
 import static io.rowlock.protocol.acl.AclOperation.WRITE;
 
 import io.rowlock.broker.api.AuthorizationRule;
 import io.rowlock.broker.cluster.image.MetadataImage;
-import io.rowlock.broker.security.acl.Access;
 import io.rowlock.protocol.BufferRecords;
 import io.rowlock.protocol.ErrorCode;
-import io.rowlock.protocol.acl.ResourceType;
 import io.rowlock.protocol.message.DeleteRecordsRequest;
 import io.rowlock.protocol.message.DeleteRecordsResponse;
 import io.rowlock.protocol.message.DeleteRecordsResponse.DeleteRecordsPartitionResult;
@@ -29,8 +26,6 @@ import io.rowlock.protocol.message.FetchRequest;
 import io.rowlock.protocol.message.FetchRequest.FetchTopic;
 import io.rowlock.protocol.message.FetchResponse;
 import io.rowlock.protocol.message.FetchResponse.FetchableTopicResponse;
-import io.rowlock.protocol.message.InitProducerIdRequest;
-import io.rowlock.protocol.message.InitProducerIdResponse;
 import io.rowlock.protocol.message.ListOffsetsRequest;
 import io.rowlock.protocol.message.ListOffsetsResponse;
 import io.rowlock.protocol.message.ListOffsetsResponse.ListOffsetsPartitionResponse;
@@ -196,23 +191,5 @@ public final class RecordAuthorization {
                                         .setPartitionIndex(index)
                                         .setErrorCode(error.code())
                                         .setErrorMessage(error.defaultMessage()))));
-    }
-
-    public static AuthorizationRule<InitProducerIdRequest, InitProducerIdResponse> initProducerId() {
-        return whole(
-                RecordAuthorization::checkProducer,
-                (request, error) ->
-                        new InitProducerIdResponse().setErrorCode(error.code()).setProducerEpoch((short) -1));
-    }
-
-    /** An idempotent producer needs IDEMPOTENT_WRITE on the cluster, or WRITE on any topic (KIP-679). */
-    private static ErrorCode checkProducer(Access access, InitProducerIdRequest request) {
-        String id = request.transactionalId();
-        if (id != null) {
-            return checkTransactionalId(access, WRITE, id);
-        }
-        return access.permitsCluster(IDEMPOTENT_WRITE) || access.authorizeAny(WRITE, ResourceType.TOPIC)
-                ? ErrorCode.NONE
-                : ErrorCode.CLUSTER_AUTHORIZATION_FAILED;
     }
 }

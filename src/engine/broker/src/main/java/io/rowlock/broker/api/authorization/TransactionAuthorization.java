@@ -10,6 +10,7 @@ import static io.rowlock.broker.api.authorization.AuthorizationRules.redacting;
 import static io.rowlock.broker.api.authorization.AuthorizationRules.whole;
 import static io.rowlock.broker.api.authorization.AuthorizationRules.withTopicIds;
 import static io.rowlock.protocol.acl.AclOperation.DESCRIBE;
+import static io.rowlock.protocol.acl.AclOperation.IDEMPOTENT_WRITE;
 import static io.rowlock.protocol.acl.AclOperation.READ;
 import static io.rowlock.protocol.acl.AclOperation.WRITE;
 
@@ -24,6 +25,8 @@ import io.rowlock.protocol.message.DescribeTransactionsRequest;
 import io.rowlock.protocol.message.DescribeTransactionsResponse;
 import io.rowlock.protocol.message.EndTxnRequest;
 import io.rowlock.protocol.message.EndTxnResponse;
+import io.rowlock.protocol.message.InitProducerIdRequest;
+import io.rowlock.protocol.message.InitProducerIdResponse;
 import io.rowlock.protocol.message.ListTransactionsRequest;
 import io.rowlock.protocol.message.ListTransactionsResponse;
 import io.rowlock.protocol.message.TxnOffsetCommitRequest;
@@ -112,5 +115,23 @@ public final class TransactionAuthorization {
         return redacting((access, response) -> response.setTransactionStates(response.transactionStates().stream()
                 .filter(state -> access.permits(DESCRIBE, ResourceType.TRANSACTIONAL_ID, state.transactionalId()))
                 .toList()));
+    }
+
+    public static AuthorizationRule<InitProducerIdRequest, InitProducerIdResponse> initProducerId() {
+        return whole(
+                TransactionAuthorization::checkProducer,
+                (request, error) ->
+                        new InitProducerIdResponse().setErrorCode(error.code()).setProducerEpoch((short) -1));
+    }
+
+    /** An idempotent producer needs IDEMPOTENT_WRITE on the cluster, or WRITE on any topic (KIP-679). */
+    private static ErrorCode checkProducer(Access access, InitProducerIdRequest request) {
+        String id = request.transactionalId();
+        if (id != null) {
+            return checkTransactionalId(access, WRITE, id);
+        }
+        return access.permitsCluster(IDEMPOTENT_WRITE) || access.authorizeAny(WRITE, ResourceType.TOPIC)
+                ? ErrorCode.NONE
+                : ErrorCode.CLUSTER_AUTHORIZATION_FAILED;
     }
 }

@@ -2,6 +2,7 @@ package io.rowlock.broker.api.offsets;
 
 import io.rowlock.broker.api.ApiHandler;
 import io.rowlock.broker.api.RequestContext;
+import io.rowlock.broker.api.audit.ChangeAudit;
 import io.rowlock.broker.cluster.MetadataAccess;
 import io.rowlock.broker.cluster.backup.DeletedRecords;
 import io.rowlock.broker.cluster.image.PartitionId;
@@ -170,5 +171,17 @@ public final class DeleteRecordsHandler implements ApiHandler<DeleteRecordsReque
             topics.add(new DeleteRecordsTopicResult().setName(name).setPartitions(results));
         });
         return new DeleteRecordsResponse().setTopics(topics);
+    }
+
+    public static void audit(
+            DeleteRecordsRequest request, DeleteRecordsResponse response, ChangeAudit.Attempts attempts) {
+        for (var topic : response.topics()) {
+            for (var partition : topic.partitions()) {
+                attempts.add(
+                        partition.errorCode(),
+                        () -> "delete records of " + topic.name() + "-" + partition.partitionIndex()
+                                + (partition.lowWatermark() < 0 ? "" : " before offset " + partition.lowWatermark()));
+            }
+        }
     }
 }

@@ -72,6 +72,8 @@ public final class TelemetryApis {
         ApiHandler<PushTelemetryRequest, PushTelemetryResponse> push = this::push;
         apis.serve(ApiKey.GET_TELEMETRY_SUBSCRIPTIONS, AuthorizationRule.open(), get, ListenerKind.CLIENT);
         apis.serve(ApiKey.PUSH_TELEMETRY, AuthorizationRule.open(), push, ListenerKind.CLIENT);
+        apis.advertiseTelemetryWhile(
+                () -> !Subscriptions.in(image.get()).names().isEmpty());
     }
 
     /** Stores nothing, so a client that no subscription matches takes no memory. */

@@ -5,7 +5,6 @@ import io.rowlock.broker.api.AuthorizationRule;
 import io.rowlock.broker.api.ClientPatterns;
 import io.rowlock.broker.api.ListenerKind;
 import io.rowlock.broker.api.ProducerIdAllocator;
-import io.rowlock.broker.api.authorization.RecordAuthorization;
 import io.rowlock.broker.api.authorization.TransactionAuthorization;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.group.GroupCoordinator;
@@ -34,7 +33,7 @@ public record TransactionApis(
         ListenerKind clients = ListenerKind.CLIENT;
         apis.serve(
                 ApiKey.INIT_PRODUCER_ID,
-                RecordAuthorization.initProducerId(),
+                TransactionAuthorization.initProducerId(),
                 new InitProducerIdHandler(producerIds, transactions),
                 clients);
         apis.serve(

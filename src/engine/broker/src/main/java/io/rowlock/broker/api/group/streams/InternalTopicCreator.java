@@ -2,10 +2,10 @@ package io.rowlock.broker.api.group.streams;
 
 import io.rowlock.broker.api.ApiHandler;
 import io.rowlock.broker.api.RequestContext;
-import io.rowlock.broker.api.audit.AdminChanges;
 import io.rowlock.broker.api.audit.ChangeAudit;
 import io.rowlock.broker.api.authorization.TopicAuthorization;
 import io.rowlock.broker.api.topics.CreateTopicsHandler;
+import io.rowlock.broker.api.topics.TopicAudit;
 import io.rowlock.broker.group.streams.StreamsHeartbeat.TopicCreation;
 import io.rowlock.protocol.ApiKey;
 import io.rowlock.protocol.ErrorCode;
@@ -30,7 +30,7 @@ final class InternalTopicCreator {
     private final ApiHandler<CreateTopicsRequest, CreateTopicsResponse> handler;
 
     InternalTopicCreator(ApiHandler<CreateTopicsRequest, CreateTopicsResponse> createTopics) {
-        ChangeAudit<CreateTopicsRequest, CreateTopicsResponse> audit = AdminChanges::createTopics;
+        ChangeAudit<CreateTopicsRequest, CreateTopicsResponse> audit = TopicAudit::createTopics;
         this.handler = audit.around(ApiKey.STREAMS_GROUP_HEARTBEAT, createTopics);
     }
 

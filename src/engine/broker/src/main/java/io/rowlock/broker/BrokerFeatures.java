@@ -1,0 +1,131 @@
+package io.rowlock.broker;
+
+import io.rowlock.broker.alert.AlertSink;
+import io.rowlock.broker.api.configs.NodeDescription;
+import io.rowlock.broker.api.topics.AutoTopicCreation;
+import io.rowlock.broker.assembly.BackupAssembly;
+import io.rowlock.broker.assembly.BalancerAssembly;
+import io.rowlock.broker.assembly.BrokerConfig;
+import io.rowlock.broker.assembly.BrokerContext;
+import io.rowlock.broker.assembly.BrokerLease;
+import io.rowlock.broker.assembly.ClusterAssembly;
+import io.rowlock.broker.assembly.ConsumerAssembly;
+import io.rowlock.broker.assembly.DelegationTokenAssembly;
+import io.rowlock.broker.assembly.DeletionAssembly;
+import io.rowlock.broker.assembly.DemotionAssembly;
+import io.rowlock.broker.assembly.DoctorAssembly;
+import io.rowlock.broker.assembly.ErasureAssembly;
+import io.rowlock.broker.assembly.FeatureAssembly;
+import io.rowlock.broker.assembly.GatewayAssembly;
+import io.rowlock.broker.assembly.GroupAssembly;
+import io.rowlock.broker.assembly.KafkaListeners;
+import io.rowlock.broker.assembly.LinkAssembly;
+import io.rowlock.broker.assembly.OffsetsTopicAssembly;
+import io.rowlock.broker.assembly.OutboxAssembly;
+import io.rowlock.broker.assembly.RecordAssembly;
+import io.rowlock.broker.assembly.RepairAssembly;
+import io.rowlock.broker.assembly.ReplicationAssembly;
+import io.rowlock.broker.assembly.SecurityAssembly;
+import io.rowlock.broker.assembly.ShareAssembly;
+import io.rowlock.broker.assembly.TelemetryAssembly;
+import io.rowlock.broker.assembly.TopicAssembly;
+import io.rowlock.broker.assembly.TopicRestoreAssembly;
+import io.rowlock.broker.assembly.TransactionAssembly;
+import io.rowlock.broker.coordinator.store.CoordinatorStore;
+import io.rowlock.broker.link.spi.LinkPorts;
+import io.rowlock.broker.metrics.MetricSink;
+import io.rowlock.broker.outbox.OutboxRelay;
+import io.rowlock.broker.outbox.source.OutboxSource;
+import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/** Creates the features of a broker, and lists them. The fields are those that a host or the broker's own steps call. */
+final class BrokerFeatures {
+
+    final SecurityAssembly security;
+    final GroupAssembly groups;
+    final TransactionAssembly transactions;
+    final ConsumerAssembly consumers;
+    final DemotionAssembly demotions;
+    final GatewayAssembly gateway;
+    final DoctorAssembly doctor;
+
+    /** In the order of their start. */
+    final List<FeatureAssembly> all;
+
+    private final DeletionAssembly deletions;
+    private final OutboxAssembly outbox;
+
+    /**
+     * What single features need, beyond the context that all share.
+     *
+     * @param backup exists before the context, because the partitions read from it
+     * @param linkPorts available once the broker starts
+     * @param metrics writes the metrics of the whole broker
+     * @param alerts reports the problems of the whole broker
+     */
+    record Inputs(
+            BrokerConfig config,
+            CoordinatorStore coordinatorStore,
+            BrokerLease lease,
+            BackupAssembly backup,
+            NodeDescription description,
+            long fetchSessionBytesMax,
+            Supplier<LinkPorts> linkPorts,
+            Consumer<MetricSink> metrics,
+            Consumer<AlertSink> alerts) {}
+
+    BrokerFeatures(BrokerContext node, Inputs inputs) {
+        CoordinatorStore store = inputs.coordinatorStore();
+        BackupAssembly backup = inputs.backup();
+        backup.attachTo(node);
+        this.deletions = new DeletionAssembly(node);
+        TopicAssembly topics = new TopicAssembly(node, TopicRestoreAssembly.deletion(node, backup, deletions::delete));
+        AutoTopicCreation autoCreation = topics.newAutoCreation();
+        DelegationTokenAssembly tokens = new DelegationTokenAssembly(node);
+        TelemetryAssembly telemetry = new TelemetryAssembly(node);
+        this.security = new SecurityAssembly(node, tokens);
+        this.groups = new GroupAssembly(node, store, topics);
+        this.transactions = new TransactionAssembly(node, store, groups);
+        this.outbox = new OutboxAssembly(node, autoCreation);
+        this.consumers = new ConsumerAssembly(node, store.consumers());
+        this.demotions = new DemotionAssembly(node);
+        this.gateway = new GatewayAssembly(node, security);
+        this.doctor = new DoctorAssembly(node, inputs.lease(), inputs.metrics(), inputs.alerts(), telemetry.clients());
+        this.all = List.of(
+                new RecordAssembly(node, transactions.transactions(), consumers, inputs.fetchSessionBytesMax()),
+                topics,
+                new ClusterAssembly(node, inputs.description(), consumers),
+                doctor,
+                groups,
+                transactions,
+                new ShareAssembly(
+                        node, store.shares(), groups.coordinator(), autoCreation, consumers.droppedQueueRecords()::add),
+                security,
+                tokens,
+                telemetry,
+                outbox,
+                new LinkAssembly(node, groups.coordinator(), autoCreation, inputs.linkPorts()),
+                new RepairAssembly(node),
+                backup,
+                deletions,
+                new TopicRestoreAssembly(node, backup, autoCreation, deletions::delete),
+                new ErasureAssembly(node, backup, inputs.config().backup()),
+                consumers,
+                new OffsetsTopicAssembly(node, store, autoCreation),
+                gateway,
+                new ReplicationAssembly(node, KafkaListeners.PEER_CONNECTIONS_MAX, inputs.fetchSessionBytesMax()),
+                new BalancerAssembly(node),
+                demotions);
+    }
+
+    /** Creates the relay for a database, and lets the features that look for consumers search it. */
+    OutboxRelay attach(String name, OutboxSource source, Executor thread, Executor sinkThread) {
+        OutboxRelay relay = outbox.newRelay(name, source, thread, sinkThread);
+        deletions.addSource(name, relay);
+        consumers.addSource(name, relay);
+        return relay;
+    }
+}
