@@ -77,7 +77,7 @@ final class Connections {
             return CompletableFuture.completedFuture(use(work));
         } catch (SQLException e) {
             String advice = retain
-                            && NOT_INSTALLED.contains(String.valueOf(e.getSQLState()))
+                            && isNotInstalled(e)
                             && String.valueOf(e.getMessage())
                                     .lines()
                                     .limit(1)
@@ -173,14 +173,14 @@ final class Connections {
         }
     }
 
-    /** Whether the installed script has this function. */
-    boolean hasFunction(Connection connection, String name) throws SQLException {
-        return query(
-                        connection,
-                        "SELECT pg_catalog.to_regproc(?::text) IS NOT NULL",
-                        row -> row.getBoolean(1),
-                        "rowlock." + name)
-                .get(0);
+    /** Whether a statement has named a schema, a function or a table that does not exist. */
+    static boolean isNotInstalled(SQLException failure) {
+        return NOT_INSTALLED.contains(String.valueOf(failure.getSQLState()));
+    }
+
+    /** False for the cluster's database. */
+    boolean isDedicated() {
+        return retain;
     }
 
     /** Subscribes a dedicated connection to the applications' wake-ups, or ends that. It has no effect behind a pooler. */

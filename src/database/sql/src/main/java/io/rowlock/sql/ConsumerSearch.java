@@ -8,7 +8,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
-/** Finds the positions and sinks of topics, with any released version of the SQL or none. */
+/** Finds the positions and sinks of topics. */
 record ConsumerSearch(Connections connections, Connection connection) {
 
     private static final String POSITIONS = """
@@ -19,23 +19,22 @@ record ConsumerSearch(Connections connections, Connection connection) {
     private record Highest(String topic, int partition, long offset) {}
 
     TopicConsumers find(Set<String> topics, boolean isAttached) throws SQLException {
+        if (!new SqlRevision(connections, connection).mayHaveConsumers()) {
+            return new TopicConsumers(Set.of(), Map.of());
+        }
         Object names = topics.toArray(String[]::new);
         Map<String, Map<Integer, Long>> positions = new HashMap<>();
-        if (connections.hasFunction(connection, "position_admits")) {
-            connections
-                    .query(
-                            connection,
-                            POSITIONS,
-                            row -> new Highest(row.getString(1), row.getInt(2), row.getLong(3)),
-                            names)
-                    .forEach(each -> positions
-                            .computeIfAbsent(each.topic(), any -> new HashMap<>())
-                            .put(each.partition(), each.offset()));
-        }
+        connections
+                .query(
+                        connection,
+                        POSITIONS,
+                        row -> new Highest(row.getString(1), row.getInt(2), row.getLong(3)),
+                        names)
+                .forEach(each -> positions
+                        .computeIfAbsent(each.topic(), any -> new HashMap<>())
+                        .put(each.partition(), each.offset()));
         Set<String> consumed = new HashSet<>(positions.keySet());
-        if (connections.hasFunction(connection, "outbox_poll")) {
-            consumed.addAll(connections.query(connection, SINKS, row -> row.getString(1), names));
-        }
+        consumed.addAll(connections.query(connection, SINKS, row -> row.getString(1), names));
         return new TopicConsumers(consumed, isAttached ? positions : Map.of());
     }
 }

@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
  */
 public final class InstallScript {
     /** Grows with each change of the script, so that an earlier release never replaces later functions. */
-    public static final int REVISION = 5;
+    public static final int REVISION = 6;
 
     private static final String PREREQUISITES = "functions/prerequisites";
     private static final String SHARED_COMMENTS = "comments/shared-views";
@@ -44,7 +44,7 @@ public final class InstallScript {
             "inbox",
             "inbox-workers",
             "inbox-filling",
-            "superseded");
+            "dropped");
 
     /** Replacing a view waits for each open transaction that has used it, such as that of pg_dump. A later part that changes one does so once. */
     private static final Pattern VIEW = Pattern.compile("(?ms)^CREATE OR REPLACE VIEW (\\S+) AS(.*?;)$");

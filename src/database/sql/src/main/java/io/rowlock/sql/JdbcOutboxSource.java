@@ -33,7 +33,7 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An outbox in PostgreSQL. Each call blocks, and uses the newest functions that the database has.
+ * An outbox in PostgreSQL. Each call blocks. A claim fails unless the nodes serve the database's {@link SqlRevision}.
  *
  * <p>No statement has the schema {@code public} in its search path. Otherwise a role that may create objects there could add an overload,
  * which would run with the relay's rights.
@@ -48,8 +48,8 @@ public final class JdbcOutboxSource implements OutboxSource {
     /** More than the rows of a lane and of the main queue that one read returns. */
     private static final long BATCH_MEMORY_MAX = 2 * READ_MEMORY_MAX;
 
-    private static final String READ =
-            OutboxRows.selectLeading("SELECT *, ordinality AS n FROM rowlock.outbox_read(?, ?, ?) WITH ORDINALITY");
+    /** This revision has {@code outbox_poll_read}, {@code outbox_read_others} and {@code follow_roles}, which release 1.2.0 lacks. */
+    private static final int LATEST_SQL_REVISION = 5;
 
     private static final String CURSOR = "nullif(?::text, '')::rowlock.outbox_cursor";
     private static final String LANE_STARTS =
@@ -59,7 +59,6 @@ public final class JdbcOutboxSource implements OutboxSource {
     private static final String READ_OTHERS =
             OutboxRows.selectLeading("SELECT *, ordinality AS n FROM rowlock.outbox_read_others(?, ?, ?, " + CURSOR
                     + ", ?, ?, ?, ?) WITH ORDINALITY");
-    private static final String POLL = "SELECT has_rows, next_due_ms, has_sinks, '' FROM rowlock.outbox_poll(?, ?)";
     private static final String POLL_RESULT =
             "SELECT has_rows, next_due_ms, ? OR EXISTS (SELECT FROM rowlock.sink WHERE active), pg_catalog.left(next_cursor, 1000000) FROM ";
     private static final String POLL_FROM = POLL_RESULT + "rowlock.outbox_poll_from(" + CURSOR + ", ?, ?)";
@@ -67,7 +66,6 @@ public final class JdbcOutboxSource implements OutboxSource {
     private static final String CLAIM =
             "SELECT rowlock.outbox_claim(?, ?, ?, ?) FROM pg_catalog.set_config('rowlock.has_no_predecessor', ?::text, true)";
     private static final String CHANGES = "?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?";
-    private static final String WRITE = "SELECT '(0,1)'::text WHERE rowlock.outbox_write(" + CHANGES + ")";
     private static final String APPLY = "SELECT place FROM rowlock.outbox_apply(" + CHANGES
             + ", ?, ?, ?::text::tid) AS place WHERE place IS NOT NULL";
     private static final String BATCH_ROWS = OutboxRows.selectAll("""
@@ -75,10 +73,6 @@ public final class JdbcOutboxSource implements OutboxSource {
                 LATERAL (SELECT * FROM rowlock.outbox WHERE lane IN ('', b.lane) AND id = r.id LIMIT 1) AS o
             WHERE b.lane = ?::text""");
 
-    private static final String BACKLOG = """
-            SELECT (SELECT count(*) FROM (SELECT FROM rowlock.outbox LIMIT ?) AS o),
-                (SELECT extract(epoch FROM clock_timestamp() - min(created_at)) * 1000.0 FROM rowlock.outbox_lanes())::bigint,
-                (SELECT count(*) FROM (SELECT FROM rowlock.outbox_parked LIMIT ?) AS p)""";
     private static final String BACKLOG_FROM =
             "SELECT waiting, (extract(epoch FROM clock_timestamp() - oldest) * 1000.0)::bigint,"
                     + " (SELECT count(*) FROM (SELECT FROM rowlock.outbox_parked LIMIT ?) AS p) FROM rowlock.outbox_count_from("
@@ -95,7 +89,6 @@ public final class JdbcOutboxSource implements OutboxSource {
                 AND octet_length(topic) <= 250
             ORDER BY group_id, topic, partition_index LIMIT 1000""";
 
-    /** Every released version of the script has this function. */
     private static final String RESET_POSITIONS = """
             SELECT rowlock.reset_position(g, t, p, o, v) FROM unnest(?::text[], ?::text[], ?::integer[], ?::bigint[], ?::bigint[]) AS r (g, t, p, o, v)""";
 
@@ -104,11 +97,6 @@ public final class JdbcOutboxSource implements OutboxSource {
     private final JdbcSinkStore sinks;
     private final JdbcParkedStore parked;
     private final @Nullable Principal principal;
-
-    /** False until the owner of the database has run a script with scheduled records. */
-    private boolean canPoll;
-
-    private boolean hasCursor;
 
     /** Whether the script is later than that of 1.2.0. */
     private boolean hasLatestSql;
@@ -145,13 +133,11 @@ public final class JdbcOutboxSource implements OutboxSource {
     @Override
     public CompletionStage<Boolean> claim(
             String clusterId, int nodeId, long token, Duration lease, boolean mayHavePredecessor) {
-        hasLatestSql = false;
         live = new LiveRows();
         parked.onClaim();
-        canPoll = false;
-        hasCursor = false;
         return connections.call(connection -> {
             connections.setListening(connection, false);
+            checkRevision(connection);
             return query(
                             connection,
                             CLAIM,
@@ -163,6 +149,10 @@ public final class JdbcOutboxSource implements OutboxSource {
                             Boolean.toString(!mayHavePredecessor))
                     .get(0);
         });
+    }
+
+    private void checkRevision(Connection connection) throws SQLException {
+        hasLatestSql = new SqlRevision(connections, connection).require() >= LATEST_SQL_REVISION;
     }
 
     @Override
@@ -201,10 +191,7 @@ public final class JdbcOutboxSource implements OutboxSource {
 
     @Override
     public CompletionStage<Poll> poll(int rowsMax, int bytesMax) {
-        if (!canPoll) {
-            return CompletableFuture.completedFuture(Poll.UNSUPPORTED);
-        }
-        return hasCursor ? poll(POLL_FROM, hasSinks, live.cursor, rowsMax, bytesMax) : poll(POLL, rowsMax, bytesMax);
+        return poll(POLL_FROM, hasSinks, live.cursor, rowsMax, bytesMax);
     }
 
     @Override
@@ -234,14 +221,11 @@ public final class JdbcOutboxSource implements OutboxSource {
 
     @Override
     public CompletionStage<List<OutboxRow>> read(List<PartitionId> lanes, int rowsMax, int bytesMax) {
-        String[] names = withMainQueue(lanes);
-        Object[] parameters = hasCursor
-                ? new Object[] {
-                    READ_MEMORY_MAX, names, live.firstIds(lanes), live.cursor, rowsMax, bytesMax, READ_MEMORY_MAX
-                }
-                : new Object[] {READ_MEMORY_MAX, names, rowsMax, bytesMax, READ_MEMORY_MAX};
+        Object[] parameters = {
+            READ_MEMORY_MAX, withMainQueue(lanes), live.firstIds(lanes), live.cursor, rowsMax, bytesMax, READ_MEMORY_MAX
+        };
         return connections.call(connection -> {
-            List<OutboxRow> rows = query(connection, hasCursor ? READ_FROM : READ, this::toRow, parameters);
+            List<OutboxRow> rows = query(connection, READ_FROM, this::toRow, parameters);
             live.onRead(rows);
             return rows;
         });
@@ -310,10 +294,8 @@ public final class JdbcOutboxSource implements OutboxSource {
                         batch -> batch.rows().stream()
                                 .map(row -> Long.toString(row.id()))
                                 .collect(Collectors.joining(",", "{", "}")))));
-        if (hasCursor) {
-            parameters.addAll(live.hintsFor(changes));
-        }
-        String sql = JdbcParkedStore.extend(hasCursor ? APPLY : WRITE, parameters, changes, hasCursor);
+        parameters.addAll(live.hintsFor(changes));
+        String sql = JdbcParkedStore.extend(APPLY, parameters, changes);
         return connections.call(connection -> {
             parked.mark(connection, changes.parked());
             List<String> applied = query(connection, sql, row -> row.getString(1), parameters.toArray());
@@ -333,20 +315,15 @@ public final class JdbcOutboxSource implements OutboxSource {
             live.cursor = "";
         }
         return connections.call(connection -> {
-            hasCursor = hasCursor || connections.hasFunction(connection, "outbox_poll_from");
-            canPoll = canPoll || hasCursor || connections.hasFunction(connection, "outbox_poll");
-            hasLatestSql = hasLatestSql || (hasCursor && connections.hasFunction(connection, "outbox_read_others"));
+            checkRevision(connection);
             if (hasLatestSql && isAttached) {
                 query(connection, "SELECT rowlock.follow_roles()", row -> true);
             }
             List<PartitionId> lanes = live.lanes();
-            Object[] parameters = hasCursor
-                    ? new Object[] {COUNT_MAX, withMainQueue(lanes), live.firstIds(lanes), live.cursor, COUNT_MAX}
-                    : new Object[] {COUNT_MAX, COUNT_MAX};
+            Object[] parameters = {COUNT_MAX, withMainQueue(lanes), live.firstIds(lanes), live.cursor, COUNT_MAX};
             SqlFunction<ResultSet, Backlog> mapper = row ->
                     new Backlog(row.getLong(1), Duration.ofMillis(row.getLong(2)), row.getLong(3), row.getString(4));
-            String sql = "SELECT *, " + ExposedFunctions.NAMES + " FROM (" + (hasCursor ? BACKLOG_FROM : BACKLOG)
-                    + ") AS backlog";
+            String sql = "SELECT *, " + ExposedFunctions.NAMES + " FROM (" + BACKLOG_FROM + ") AS backlog";
             return query(connection, sql, mapper, parameters).get(0);
         });
     }

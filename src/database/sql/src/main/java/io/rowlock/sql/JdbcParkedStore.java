@@ -74,7 +74,8 @@ final class JdbcParkedStore implements ParkedStore {
                 SELECT (SELECT ctid FROM rowlock.outbox WHERE lane = m.lane COLLATE "C" AND id = m.id) AS place, new_lane, new_id
                 FROM unnest(?::bigint[], ?::text[], ?::text[], ?::bigint[]) AS m (id, lane, new_lane, new_id) WHERE EXISTS (TABLE applied)
             ), moved AS (
-                UPDATE rowlock.outbox AS o SET lane = new_lane, id = new_id, size = greatest(size, $SIZE)$XACT
+                UPDATE rowlock.outbox AS o SET lane = new_lane, id = new_id, size = greatest(size, $SIZE),
+                    xact = CASE WHEN new_lane = '' THEN pg_current_xact_id() END
                 FROM moves WHERE o.ctid = ANY (ARRAY(SELECT place FROM moves)) AND o.ctid = moves.place
             ), retried AS (
                 DELETE FROM rowlock.outbox_parked AS p WHERE id = ANY (?::bigint[]) AND EXISTS (TABLE applied)
@@ -181,12 +182,8 @@ final class JdbcParkedStore implements ParkedStore {
         }
     }
 
-    /**
-     * Extends a write by the changes that its function lacks, and adds their parameters.
-     *
-     * @param hasXact whether the outbox has the column by which the relay's cursor finds a returned row
-     */
-    static String extend(String write, List<Object> parameters, OutboxChanges changes, boolean hasXact) {
+    /** Extends a write by the changes that its function lacks, and adds their parameters. */
+    static String extend(String write, List<Object> parameters, OutboxChanges changes) {
         List<OutboxChanges.Moved> moved = changes.moved();
         if (moved.isEmpty()
                 && changes.retried().isEmpty()
@@ -204,9 +201,7 @@ final class JdbcParkedStore implements ParkedStore {
                 ParkedRow.OVERTAKEN,
                 ids(changes.overtaken()),
                 ids(changes.adopted())));
-        return WITH_RETURNS
-                .replace("$WRITE", write)
-                .replace("$XACT", hasXact ? ", xact = CASE WHEN new_lane = '' THEN pg_current_xact_id() END" : "");
+        return WITH_RETURNS.replace("$WRITE", write);
     }
 
     private static long[] ids(List<Long> ids) {

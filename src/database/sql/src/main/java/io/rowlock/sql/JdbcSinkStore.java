@@ -23,25 +23,20 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/** The sinks of a database in PostgreSQL. Each call blocks, and uses the newest functions that the database has. */
+/** The sinks of a database in PostgreSQL. Each call blocks. */
 final class JdbcSinkStore implements SinkStore {
     /** The schema's owner can write any row, so the query has the limits of the functions. */
     private static final String LOAD = """
             SELECT s.id, left(s.topic, 250), left(s.role_name, 1000), s.token, s.topic_id, left(s.problem, 2000),
                 p.partitions, p.epochs, p.offsets, p.ends, upper(s.mode),
                 EXISTS (SELECT FROM pg_attribute WHERE attrelid = s.target_table AND attname = 'key' AND atttypid = 'bytea'::regtype),
-                left(s.target_topic, 510), %s
+                left(s.target_topic, 510), EXISTS (SELECT FROM rowlock.sink_parked WHERE sink_id = s.id),
+                EXISTS (SELECT FROM rowlock.sink_parked WHERE sink_id = s.id AND retry_at <= now()), s.as_owner AND s.role_name <> session_user,
+                left(rowlock.table_problem(s.target_table, s.table_name, s.former_name), 1000), rowlock.table_observe(s)
             FROM (SELECT * FROM rowlock.sink WHERE active AND mode IN ('intake', 'latest', 'all', 'inbox') ORDER BY id LIMIT 100) AS s, LATERAL (
                 SELECT array_agg(partition) AS partitions, array_agg(leader_epoch) AS epochs, array_agg(next_offset) AS offsets,
                     array_agg(end_offset) AS ends
                 FROM (SELECT * FROM rowlock.sink_position WHERE sink_id = s.id LIMIT 100000) AS limited) AS p""";
-
-    private static final String LOAD_RELEASED =
-            LOAD.formatted("s.id IN (SELECT sink_id FROM rowlock.sink_parked LIMIT 10000), false, false, NULL");
-    private static final String LOAD_CURRENT = LOAD.formatted("""
-            EXISTS (SELECT FROM rowlock.sink_parked WHERE sink_id = s.id),
-            EXISTS (SELECT FROM rowlock.sink_parked WHERE sink_id = s.id AND retry_at <= now()), s.as_owner AND s.role_name <> session_user,
-            left(rowlock.table_problem(s.target_table, s.table_name, s.former_name), 1000), rowlock.table_observe(s)""");
 
     private static final String INBOX = """
             SELECT records, bytes, overdue_ms, waiting, left(coalesce(first_waiting, ''), 2000), held, left(coalesce(first_held, ''), 2000)
@@ -61,8 +56,6 @@ final class JdbcSinkStore implements SinkStore {
     /** By role. */
     private final Map<String, Connections> tableOwners;
 
-    private boolean hasOldSql = true;
-
     /** @param principal null for the role that created each sink */
     JdbcSinkStore(Connections connections, @Nullable Principal principal, @Nullable SourceSettings tableOwner) {
         this.connections = connections;
@@ -74,14 +67,7 @@ final class JdbcSinkStore implements SinkStore {
 
     @Override
     public CompletionStage<List<Sink>> load() {
-        return connections
-                .call(connection -> {
-                    hasOldSql = hasOldSql && !connections.hasFunction(connection, "sink_store_rows");
-                    return connections.query(
-                            connection, hasOldSql ? LOAD_RELEASED : LOAD_CURRENT, row -> toSink(connection, row));
-                })
-                // The database may have been restored from before its upgrade.
-                .whenComplete((sinks, failure) -> hasOldSql |= failure != null);
+        return connections.call(connection -> connections.query(connection, LOAD, row -> toSink(connection, row)));
     }
 
     private Sink toSink(Connection connection, ResultSet row) throws SQLException {
@@ -105,8 +91,7 @@ final class JdbcSinkStore implements SinkStore {
                         row.getString(13),
                         row.getBoolean(12),
                         row.getBoolean(16) ? row.getString(3) : null,
-                        row.getString(17),
-                        hasOldSql),
+                        row.getString(17)),
                 principal == null ? Principal.user(row.getString(3)) : principal,
                 row.getLong(4),
                 row.getObject(5, UUID.class),

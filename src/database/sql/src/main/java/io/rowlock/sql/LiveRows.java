@@ -83,7 +83,7 @@ final class LiveRows {
                 .toArray();
     }
 
-    /** The parameters that {@code outbox_apply} has beyond those of {@code outbox_write}. */
+    /** The last parameters of {@code outbox_apply}, which tell it where the rows are. */
     List<Object> hintsFor(OutboxChanges changes) {
         List<Producer> producers = ended(changes)
                 .map(lane -> Objects.requireNonNull(batches.get(lane), "the partition has no stored batch"))

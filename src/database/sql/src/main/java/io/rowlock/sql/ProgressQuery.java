@@ -12,16 +12,11 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * Reads the progress of a database's positions and sinks, with any released version of the SQL or none. An offset that belongs to
- * an earlier topic of the same name does not count.
+ * Reads the progress of a database's positions and sinks. An offset that belongs to an earlier topic of the same name does not count.
  *
  * @param database the name of the outbox source
  */
 record ProgressQuery(Connections connections, Connection connection, String database) {
-
-    private static final String TABLES = """
-        SELECT to_regclass('rowlock.consumer_position') IS NOT NULL, to_regclass('rowlock.sink') IS NOT NULL,
-            to_regclass('rowlock.inbox') IS NOT NULL""";
 
     private static final String TOPICS = "unnest(?::text[], ?::text[]::uuid[]) AS t (topic, wanted_id)";
 
@@ -38,40 +33,29 @@ record ProgressQuery(Connections connections, Connection connection, String data
     private static final String SINKS = """
         SELECT wanted_id, left(name, 500), CASE WHEN mode IN ('latest', 'all') THEN 'table' ELSE mode END, p.partitions, p.offsets,
             s.active, left(coalesce(from_group, name), 2000), records, coalesce(oldest, -1), left(coalesce(dead_letter_topic, ''), 250)
-        FROM %s JOIN rowlock.sink AS s USING (topic), LATERAL (%%s) AS target, LATERAL (
+        FROM %s JOIN rowlock.sink AS s USING (topic), LATERAL (
+            SELECT coalesce(i.name, s.target_topic, s.target_table::text) AS name, i.from_group, i.dead_letter_topic, r.*
+            FROM (SELECT count(*) AS records, min(record_millis) FILTER (WHERE record_millis >= 0) AS oldest
+                FROM rowlock.inbox_record WHERE sink_id = s.id) AS r
+            LEFT JOIN rowlock.inbox AS i ON i.sink_id = s.id) AS target, LATERAL (
             SELECT array_agg(partition) AS partitions, array_agg(next_offset) AS offsets
             FROM (SELECT * FROM rowlock.sink_position WHERE sink_id = s.id AND s.topic_id = wanted_id AND next_offset >= 0 LIMIT 100000) AS limited) AS p
         WHERE name IS NOT NULL AND (s.active AND mode IN ('intake', 'latest', 'all') OR mode = 'inbox')
         ORDER BY s.id LIMIT 1000""".formatted(TOPICS);
 
-    private static final String TARGET_WITHOUT_INBOXES = """
-        SELECT coalesce(s.target_topic, s.target_table::text) AS name, NULL::text AS from_group, NULL::text AS dead_letter_topic,
-            0 AS records, NULL::bigint AS oldest""";
-
-    private static final String TARGET = """
-        SELECT coalesce(i.name, s.target_topic, s.target_table::text) AS name, i.from_group, i.dead_letter_topic, r.*
-        FROM (SELECT count(*) AS records, min(record_millis) FILTER (WHERE record_millis >= 0) AS oldest
-            FROM rowlock.inbox_record WHERE sink_id = s.id) AS r
-        LEFT JOIN rowlock.inbox AS i ON i.sink_id = s.id""";
-
-    private record Tables(boolean positions, boolean sinks, boolean inboxes) {}
-
     /** @param isAttached the coordinators' store reads the positions of the cluster's database */
     List<ConsumerProgress> read(List<TopicInfo> topics, boolean isAttached) throws SQLException {
+        if (!new SqlRevision(connections, connection).mayHaveConsumers()) {
+            return List.of();
+        }
         String[] names = topics.stream().map(TopicInfo::name).toArray(String[]::new);
         String[] ids = topics.stream().map(topic -> topic.id().toString()).toArray(String[]::new);
-        Tables tables = connections
-                .query(connection, TABLES, row -> new Tables(row.getBoolean(1), row.getBoolean(2), row.getBoolean(3)))
-                .get(0);
         List<ConsumerProgress> found = new ArrayList<>();
-        if (isAttached && tables.positions()) {
+        if (isAttached) {
             found.addAll(
                     connections.query(connection, POSITIONS, this::position, names, ids, ConsumerProgress.OFFSETS_MAX));
         }
-        if (tables.sinks()) {
-            String sql = SINKS.formatted(tables.inboxes() ? TARGET : TARGET_WITHOUT_INBOXES);
-            found.addAll(connections.query(connection, sql, this::sink, names, ids));
-        }
+        found.addAll(connections.query(connection, SINKS, this::sink, names, ids));
         return found;
     }
 

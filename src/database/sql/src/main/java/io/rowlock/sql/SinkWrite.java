@@ -17,7 +17,7 @@ import java.util.function.Function;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
-/** The statement of one write to a sink, for the functions that its database has. */
+/** The statement of one write to a sink. */
 final class SinkWrite {
     private final List<Object> parameters = new ArrayList<>();
     private final Sink sink;
@@ -27,7 +27,7 @@ final class SinkWrite {
     SinkWrite(Sink sink, long nextToken, SinkChanges changes) {
         this.sink = sink;
         this.changes = changes;
-        this.sql = sink.target().hasOldSql() ? releasedStatement(nextToken) : statement(nextToken);
+        this.sql = statement(nextToken);
     }
 
     String sql() {
@@ -85,15 +85,6 @@ final class SinkWrite {
                                 "NULL, NULL, NULL, NULL"),
                         commands(),
                         bind(changes.commands(), Command::targetPartition, Integer[]::new));
-    }
-
-    /** For the functions of 1.0.0. */
-    private String releasedStatement(long nextToken) {
-        String advance = call("sink_advance", positions(nextToken), parkedRecords(), parkedReasons());
-        return "SELECT "
-                + (sink.mode() == Sink.Mode.INTAKE
-                        ? call("sink_write_intake", advance, commandRecords(), commands())
-                        : call("sink_write_table", advance, rows(), byPartition(changes.cleared())));
     }
 
     private String positions(long nextToken) {

@@ -18,6 +18,8 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * A database with Rowlock's functions.
@@ -26,6 +28,10 @@ import java.util.List;
  * @param application a role with only the documented grant
  */
 public record OutboxDatabase(PostgresAccess owner, PostgresAccess application) {
+    private static final Pattern DUMP_ENTRY = Pattern.compile("(?m)^(?=-- (Data for )?Name: )");
+    private static final Pattern SAMPLE_ENTRY =
+            Pattern.compile("-- .*; (Type: TABLE DATA|Type: SEQUENCE SET|Schema: public);");
+
     /** Creates an empty database, and returns its owner, a role without special rights. */
     public static PostgresAccess createEmpty(PostgresAccess admin, String name) {
         run(
@@ -46,17 +52,17 @@ public record OutboxDatabase(PostgresAccess owner, PostgresAccess application) {
         return withApplication(admin, owner, name + "_app");
     }
 
-    /** Like {@link #create}, with the script of release 80f7a89e. */
-    public static OutboxDatabase createReleased(PostgresAccess admin, String name) {
+    /** Like {@link #create}, with the schema {@code rowlock} of a release's recorded dump. It omits the sample's rows and grants. */
+    public static OutboxDatabase createReleased(Release release, PostgresAccess admin, String name) {
         PostgresAccess owner = createEmpty(admin, name);
-        run(owner, ReleasedSql.upTo("position-1"));
-        return withApplication(admin, owner, name + "_app");
-    }
-
-    /** Like {@link #create}, with the script of release 1.0.0. */
-    public static OutboxDatabase createWithFirstSinks(PostgresAccess admin, String name) {
-        PostgresAccess owner = createEmpty(admin, name);
-        run(owner, ReleasedSql.upTo("table-1"));
+        String dump = String.join("\n", release.lines("application-database.sql"));
+        run(
+                owner,
+                DUMP_ENTRY
+                        .splitAsStream(dump)
+                        .filter(entry -> !SAMPLE_ENTRY.matcher(entry).lookingAt())
+                        .collect(Collectors.joining())
+                        .replaceAll("(?m)^GRANT .* TO shop_app;$", ""));
         return withApplication(admin, owner, name + "_app");
     }
 

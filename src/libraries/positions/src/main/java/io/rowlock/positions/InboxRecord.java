@@ -5,7 +5,6 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -100,12 +99,8 @@ public record InboxRecord(
                 .thenApply(rows -> (String) rows.get(0)[0]);
     }
 
-    /** Returns the attempt, because the record is not at fault. The SQL of release 1.1.0 does that when the reservation ends. */
+    /** Returns the attempt, because the record is not at fault. */
     public CompletionStage<Boolean> release(SqlSession session) {
-        return Inbox.readCommitted(session)
-                .thenCompose(none -> session.test("SELECT to_regproc('rowlock.inbox_release') IS NOT NULL"))
-                .thenCompose(exists -> exists
-                        ? session.test("SELECT rowlock.inbox_release(?)", id)
-                        : CompletableFuture.completedFuture(false));
+        return Inbox.readCommitted(session).thenCompose(none -> session.test("SELECT rowlock.inbox_release(?)", id));
     }
 }

@@ -119,7 +119,7 @@ BEGIN
     END IF;
     -- The views of sinks show target_topic. No topic has a space in its name.
     INSERT INTO rowlock.sink (mode, topic, role_name, target_topic, problem)
-    VALUES ('inbox', topic, session_user, 'inbox ' || name, 'No node has read the topic yet. Nodes of release 1.0.0 do not serve inboxes')
+    VALUES ('inbox', topic, session_user, 'inbox ' || name, 'No node has read the topic yet')
     ON CONFLICT (target_topic) DO NOTHING RETURNING id INTO box.sink_id;
     IF FOUND THEN
         INSERT INTO rowlock.inbox VALUES (name, box.sink_id, topic, max_attempts, backoff, dead_letter_topic, from_group, rowlock.acting_role())

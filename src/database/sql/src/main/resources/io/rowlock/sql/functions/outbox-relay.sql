@@ -1,6 +1,7 @@
 -- The relay's functions. Each call is one transaction, so a paused node holds no lock.
 -- They force index scans, because a plan that was cached for an empty outbox must also suit a large one.
--- Those with a cursor do not visit the dead rows that an old snapshot keeps. The others serve earlier releases.
+-- Those with a cursor do not visit the dead rows that an old snapshot keeps. Only nodes of release 1.2.0 use outbox_read, outbox_write
+-- and outbox_poll. They find no sinks in a database without outbox_poll.
 
 -- Moves the sequence past an id, and past all that an index shows. It is behind in a database that was copied without it.
 CREATE OR REPLACE FUNCTION rowlock.advance_ids(used bigint) RETURNS void

@@ -1,6 +1,6 @@
 -- Who may call which function, and change which rows.
 
--- The functions that a role may call only after rowlock.grant_access. ExposedFunctions has the same list, for databases with older SQL.
+-- The functions that a role may call only after rowlock.grant_access.
 CREATE OR REPLACE FUNCTION rowlock.access_functions() RETURNS name[]
 LANGUAGE sql STABLE SET search_path = pg_catalog, pg_temp AS $$
     SELECT '{produce, produce_many, consume, stored_position, reset_position, schedule, cancel, open_intake, close_intake,

@@ -53,79 +53,6 @@ LANGUAGE sql SET search_path = pg_catalog, pg_temp AS $$
 $$;
 COMMENT ON FUNCTION rowlock.discard_sink_parked IS 'Deletes a record that a sink has parked';
 
--- The first step of each write: advances the positions and parks records. Returns null and changes nothing if the token differs.
-CREATE OR REPLACE FUNCTION rowlock.sink_advance(
-    wanted_id bigint, expected_token bigint, next_token bigint, read_topic_id uuid,
-    partitions integer[], leader_epochs integer[], next_offsets bigint[], end_offsets bigint[],
-    park_partitions integer[], park_offsets bigint[], park_keys bytea[], park_values bytea[], park_reasons text[], park_messages text[])
-RETURNS rowlock.sink LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp SET lock_timeout = '200ms' AS $$
-DECLARE
-    advanced rowlock.sink;
-BEGIN
-    SELECT * INTO advanced FROM rowlock.sink WHERE id = wanted_id AND token = expected_token AND active FOR NO KEY UPDATE;
-    IF NOT FOUND THEN
-        RETURN NULL;
-    END IF;
-    IF advanced.topic_id <> read_topic_id THEN
-        DELETE FROM rowlock.sink_position WHERE sink_id = wanted_id;
-    END IF;
-    UPDATE rowlock.sink SET token = next_token, topic_id = read_topic_id WHERE id = wanted_id;
-    INSERT INTO rowlock.sink_position SELECT wanted_id, * FROM unnest(partitions, leader_epochs, next_offsets, end_offsets)
-    ON CONFLICT (sink_id, partition) DO UPDATE
-    SET leader_epoch = excluded.leader_epoch, next_offset = excluded.next_offset, end_offset = excluded.end_offset;
-    INSERT INTO rowlock.sink_parked (sink_id, partition, record_offset, key, value, reason, message)
-    SELECT wanted_id, * FROM unnest(park_partitions, park_offsets, park_keys, park_values, park_reasons, park_messages);
-    RETURN advanced;
-END
-$$;
-
--- Schedules and cancels records in their order. A record without a due time is a cancel.
--- Returns the number of records that it parked, or null if sink_advance has rejected the write.
-CREATE OR REPLACE FUNCTION rowlock.sink_write_intake(
-    intake rowlock.sink, partitions integer[], offsets bigint[], record_keys bytea[], record_values bytea[], headers text[],
-    ids text[], due_millis bigint[])
-RETURNS integer LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp SET lock_timeout = '200ms' SET enable_seqscan = off SET jit = off AS $$
-DECLARE
-    r record;
-    names text[];
-    contents bytea[];
-    bytes bigint;
-    parked integer := 0;
-BEGIN
-    IF intake.id IS NULL THEN
-        RETURN NULL;
-    END IF;
-    FOR r IN
-        SELECT u.*, intake.topic || coalesce('/' || u.own_id, '@' || gen_random_uuid()) AS id
-        FROM unnest(partitions, offsets, record_keys, record_values, headers, ids, due_millis)
-            AS u (partition, record_offset, key, value, header_json, own_id, millis)
-    LOOP
-        IF r.millis IS NULL THEN
-            DELETE FROM rowlock.scheduled WHERE id = r.id COLLATE "C" AND topic = intake.target_topic;
-            CONTINUE;
-        END IF;
-        names := NULL;
-        contents := NULL;
-        bytes := coalesce(octet_length(r.key), 0) + coalesce(octet_length(r.value), 0);
-        IF r.header_json IS NOT NULL THEN
-            SELECT * INTO names, contents FROM rowlock.outbox_headers(r.header_json::jsonb);
-            bytes := bytes + (SELECT sum(2 + octet_length(n) + coalesce(octet_length(c), 0)) FROM unnest(names, contents) AS h (n, c));
-        END IF;
-        INSERT INTO rowlock.scheduled (id, due, size, role_name, topic, key, value, header_keys, header_values, owner_role)
-        VALUES (r.id, to_timestamp(r.millis / 1000) + r.millis % 1000 * interval '1 ms', bytes, intake.role_name, intake.target_topic,
-            r.key, r.value, names, contents, intake.owner_role)
-        ON CONFLICT ON CONSTRAINT scheduled_pkey DO NOTHING;
-        IF NOT FOUND THEN
-            parked := parked + 1;
-            INSERT INTO rowlock.sink_parked (sink_id, partition, record_offset, key, value, reason, message)
-            VALUES (intake.id, r.partition, r.record_offset, r.key, r.value, 'DUPLICATE_ID',
-                format('A record with the id "%s" is already scheduled', r.id));
-        END IF;
-    END LOOP;
-    RETURN parked;
-END
-$$;
-
 -- It skips a row that an application has locked. The node reports again after its next read of the sinks.
 CREATE OR REPLACE FUNCTION rowlock.sink_report(wanted_id bigint, new_problem text) RETURNS void
 LANGUAGE sql SET search_path = pg_catalog, pg_temp AS $$
@@ -218,7 +145,8 @@ BEGIN
 END
 $$;
 
--- Like sink_write_intake. A target partition is null to partition by key.
+-- Schedules and cancels records in their order. A record without a due time is a cancel. A target partition is null to partition by key.
+-- Returns the number of records that it parked, or null if sink_begin has rejected the write.
 CREATE OR REPLACE FUNCTION rowlock.sink_store_commands(
     intake rowlock.sink, parked rowlock.sink_record[], retried bigint[],
     commands rowlock.sink_record[], ids text[], due_millis bigint[], target_partitions integer[])

@@ -298,11 +298,3 @@ EXCEPTION WHEN lock_not_available THEN
     RETURN;
 END
 $$;
-
--- Nodes of 1.0.0 call this one.
-CREATE OR REPLACE FUNCTION rowlock.sink_write_table(
-    advanced rowlock.sink, partitions integer[], offsets bigint[], record_keys bytea[], record_values bytea[], headers text[],
-    times bigint[], key_json text[], value_json text[], cleared_partitions integer[], cleared_offsets bigint[])
-RETURNS integer LANGUAGE sql SET search_path = pg_catalog, pg_temp AS $$
-    SELECT rowlock.sink_store_rows($1, '{}', '{}', rowlock.sink_records($2, $3, $4, $5, $6, $7, $8, $9, NULL, NULL), $10, $11, false)
-$$;

@@ -83,7 +83,7 @@ final class RelaySession {
 
     private short producerEpoch = Short.MAX_VALUE;
 
-    private OutboxSource.Poll polled = OutboxSource.Poll.UNSUPPORTED;
+    private OutboxSource.Poll polled = new OutboxSource.Poll(true, null, false);
     private long polledNanos;
 
     /** Whether the last round ended with {@link Activity#ROWS}. */

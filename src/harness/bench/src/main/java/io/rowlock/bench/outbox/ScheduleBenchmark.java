@@ -63,7 +63,7 @@ public final class ScheduleBenchmark {
         }
     }
 
-    /** An idle relay makes one call per second: a poll, or with older SQL a read. This repeats that call without a pause. */
+    /** An idle relay makes one call per second: a poll. This repeats that call, or a read for comparison, without a pause. */
     private static double idleMicros(Pipeline pipeline, boolean polls, NumberOptions options) throws SQLException {
         PostgresAccess database = pipeline.database();
         OutboxSource source = JdbcOutboxSource.of(new SourceSettings(

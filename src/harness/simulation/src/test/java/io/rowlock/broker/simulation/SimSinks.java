@@ -89,7 +89,7 @@ public final class SimSinks {
                         entries.size(),
                         topic,
                         mode,
-                        new Sink.Target(null, true, null, null, false),
+                        new Sink.Target(null, true, null, null),
                         Principal.ANONYMOUS,
                         0,
                         null,

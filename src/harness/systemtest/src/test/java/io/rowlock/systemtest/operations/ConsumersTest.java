@@ -12,6 +12,7 @@ import io.rowlock.systemtest.process.CommandResult;
 import io.rowlock.systemtest.process.PostgresServer;
 import io.rowlock.systemtest.process.RowlockProcess;
 import io.rowlock.systemtest.process.TestServers;
+import io.rowlock.testkit.project.Release;
 import io.rowlock.testkit.tier.SafetyTier;
 import io.rowlock.testkit.wait.Wait;
 import java.io.IOException;
@@ -64,7 +65,7 @@ class ConsumersTest {
         assumeTrue(Target.current() == Target.ROWLOCK);
         postgres = PostgresServer.start(TestServers.freshHome("consumers-postgres"));
         shop = OutboxDatabase.create(postgres.access(), "shop");
-        old = OutboxDatabase.createReleased(postgres.access(), "old");
+        old = OutboxDatabase.createReleased(Release.FIFTH, postgres.access(), "old");
         Map<String, String> settings = new HashMap<>(postgres.access().nodeSettings());
         Map.of("shop", shop, "old", old).forEach((name, database) -> {
             settings.put(

@@ -3,22 +3,27 @@ package io.rowlock.systemtest.outbox;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.rowlock.broker.outbox.source.OutboxSource;
 import io.rowlock.positions.JdbcSession;
 import io.rowlock.positions.RelayWatch;
 import io.rowlock.sql.ExposedFunctions;
 import io.rowlock.sql.InstallScript;
+import io.rowlock.sql.JdbcOutboxSource;
+import io.rowlock.sql.SourceSettings;
 import io.rowlock.systemtest.OutboxDatabase;
-import io.rowlock.systemtest.ReleasedSql;
 import io.rowlock.systemtest.process.PostgresAccess;
+import io.rowlock.testkit.project.Release;
 import io.rowlock.testkit.tier.SafetyTier;
 import io.rowlock.testkit.wait.Wait;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** The SQL of an application's database through upgrades, restores, copies and changes of roles. */
 @SafetyTier
@@ -31,17 +36,11 @@ class DatabaseRoutineTest extends InboxFixture {
         UNION ALL SELECT definition FROM pg_views WHERE schemaname = 'rowlock'
         UNION ALL SELECT pg_get_triggerdef(oid) FROM pg_trigger WHERE NOT tgisinternal""";
 
-    private OutboxDatabase released(String name, String lastPart) {
-        PostgresAccess owner = OutboxDatabase.createEmpty(postgres.access(), name);
-        OutboxDatabase.run(owner, ReleasedSql.upTo(lastPart));
-        return OutboxDatabase.withApplication(postgres.access(), owner, name + "_app");
-    }
-
     @Test
     void aChangedScriptHasANewRevisionAndKeepsLaterFunctions() {
         assertThat(InstallScript.REVISION + ": " + (InstallScript.text() + InstallScript.forCluster()).hashCode())
                 .as("Raise InstallScript.REVISION, and then update this text")
-                .isEqualTo("5: -737881566");
+                .isEqualTo("6: -965810715");
         assertThatThrownBy(() -> shop.own(
                         "CREATE OR REPLACE FUNCTION rowlock.sql_revision() RETURNS integer LANGUAGE sql AS 'SELECT 999';"
                                 + InstallScript.text()))
@@ -75,16 +74,60 @@ class DatabaseRoutineTest extends InboxFixture {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"position-1", "table-1", "table-4"})
-    void anUpgradedDatabaseEqualsAFreshOne(String lastPart) throws SQLException {
-        OutboxDatabase older = released(lastPart.replace('-', '_'), lastPart);
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "FIRST")
+    void anUpgradedDatabaseEqualsAFreshOne(Release release) throws SQLException {
+        OutboxDatabase older = OutboxDatabase.createReleased(release, postgres.access(), "release_" + release);
         older.own(InstallScript.text());
         assertThat(older.query(DEFINITIONS)).containsExactlyInAnyOrderElementsOf(shop.query(DEFINITIONS));
     }
 
     @Test
+    void theRowsAndConsumersOfOutdatedSqlWaitForInstallSql() throws SQLException {
+        OutboxDatabase older = OutboxDatabase.createReleased(Release.FOURTH, postgres.access(), "waiting");
+        createTopic("waiting", 1);
+        older.run("SELECT rowlock.produce('waiting', 'a', '1'), rowlock.schedule('i', now(), 'waiting', 'b', '2')");
+        older.own("SELECT rowlock.materialize('waiting', 'waiting')");
+        older.attachTo(broker, "waiting");
+        OutboxSource source = sourceOf(older.owner());
+        try {
+            awaitProblem("outbox-failing .*outbox waiting .*run rowlock install-sql.*");
+            assertThat(older.query("SELECT topic FROM rowlock.outbox UNION ALL SELECT topic FROM rowlock.scheduled"))
+                    .containsExactly("waiting", "waiting");
+            assertThatThrownBy(() -> Wait.result(source.consumersOf(Set.of("waiting"))))
+                    .hasStackTraceContaining("run rowlock install-sql");
+            assertThatThrownBy(() -> Wait.result(source.progress("waiting", List.of())))
+                    .hasStackTraceContaining("run rowlock install-sql");
+
+            older.own(InstallScript.text());
+
+            older.await("SELECT concat(key, '=', value, '@', record_offset) FROM waiting ORDER BY key", "a=1@0", "b=2@1");
+            assertThat(Wait.result(source.consumersOf(Set.of("waiting"))).topics())
+                    .containsExactly("waiting");
+        } finally {
+            source.close();
+        }
+    }
+
+    @Test
+    void aDatabaseWithoutTheSqlHasNoConsumers() {
+        OutboxSource source = sourceOf(OutboxDatabase.createEmpty(postgres.access(), "bare"));
+        try {
+            assertThat(Wait.result(source.consumersOf(Set.of("any"))).topics()).isEmpty();
+            assertThat(Wait.result(source.progress("bare", List.of()))).isEmpty();
+            assertThatThrownBy(() -> Wait.result(source.claim("cluster", 1, 1, Duration.ZERO)))
+                    .hasStackTraceContaining("run rowlock install-sql");
+        } finally {
+            source.close();
+        }
+    }
+
+    private static OutboxSource sourceOf(PostgresAccess owner) {
+        return JdbcOutboxSource.of(new SourceSettings(owner.user(), owner.url(), owner.user(), owner.password(), null));
+    }
+
+    @Test
     void rightsThatARestoreHasLostAreReportedAndRepaired() throws SQLException {
-        OutboxDatabase restored = released("restored", "table-4");
+        OutboxDatabase restored = OutboxDatabase.createReleased(Release.FIFTH, postgres.access(), "restored");
         restored.own(
                 "GRANT EXECUTE ON ALL FUNCTIONS IN SCHEMA rowlock TO PUBLIC",
                 "REVOKE ALL ON FUNCTION rowlock.take FROM PUBLIC");

@@ -12,6 +12,7 @@ import io.rowlock.systemtest.Rights;
 import io.rowlock.systemtest.process.PostgresAccess;
 import io.rowlock.systemtest.process.PostgresServer;
 import io.rowlock.systemtest.process.TestServers;
+import io.rowlock.testkit.project.Release;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -42,7 +43,7 @@ class MaterializeTest {
     @BeforeAll
     static void start() {
         postgres = PostgresServer.start(TestServers.freshHome("materialize"));
-        shop = OutboxDatabase.createReleased(postgres.access(), "shop");
+        shop = OutboxDatabase.createReleased(Release.SECOND, postgres.access(), "shop");
         own(InstallScript.text());
         assertThatThrownBy(() -> shop.run("SELECT rowlock.dematerialize('pg_class')"))
                 .as("the script alone gives a writing role no tables")

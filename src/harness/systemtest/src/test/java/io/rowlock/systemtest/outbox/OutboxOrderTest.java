@@ -8,11 +8,10 @@ import io.rowlock.broker.outbox.source.ParkedStore;
 import io.rowlock.embedded.EmbeddedBroker;
 import io.rowlock.systemtest.Clients;
 import io.rowlock.systemtest.OutboxDatabase;
-import io.rowlock.systemtest.ReleasedSql;
 import io.rowlock.systemtest.Rights;
-import io.rowlock.systemtest.process.PostgresAccess;
 import io.rowlock.systemtest.process.PostgresServer;
 import io.rowlock.systemtest.process.TestServers;
+import io.rowlock.testkit.project.Release;
 import io.rowlock.testkit.tier.SafetyTier;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -222,9 +221,7 @@ class OutboxOrderTest {
 
     /** Its {@code retry_parked} is that of release 1.2.0. */
     private static OutboxDatabase older(String name) {
-        PostgresAccess owner = OutboxDatabase.createEmpty(postgres.access(), name);
-        OutboxDatabase.run(owner, ReleasedSql.upTo("table-4"));
-        return OutboxDatabase.withApplication(postgres.access(), owner, name + "_app");
+        return OutboxDatabase.createReleased(Release.FIFTH, postgres.access(), name);
     }
 
     private static OutboxDatabase withSmallTopic(String name) {

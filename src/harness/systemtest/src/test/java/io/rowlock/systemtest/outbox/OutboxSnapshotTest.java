@@ -16,6 +16,7 @@ import io.rowlock.systemtest.OutboxDatabase;
 import io.rowlock.systemtest.process.PostgresAccess;
 import io.rowlock.systemtest.process.PostgresServer;
 import io.rowlock.systemtest.process.TestServers;
+import io.rowlock.testkit.project.Release;
 import io.rowlock.testkit.wait.Wait;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -204,7 +205,7 @@ class OutboxSnapshotTest {
 
     @Test
     void onlyAnUpgradeNeedsLocksAndItLeavesNoRequestBehind() throws SQLException {
-        OutboxDatabase database = OutboxDatabase.createWithFirstSinks(postgres.access(), "dumped");
+        OutboxDatabase database = OutboxDatabase.createReleased(Release.THIRD, postgres.access(), "dumped");
         database.run("SELECT rowlock.produce('t', 'k', 'old'), rowlock.schedule('i', now(), 't', 'k', 'due')");
         try (Connection dumping = database.owner().connect();
                 Statement dump = dumping.createStatement();

@@ -12,11 +12,11 @@ import io.rowlock.sql.JdbcOutboxSource;
 import io.rowlock.sql.SourceSettings;
 import io.rowlock.systemtest.Clients;
 import io.rowlock.systemtest.OutboxDatabase;
-import io.rowlock.systemtest.ReleasedSql;
 import io.rowlock.systemtest.process.PostgresAccess;
 import io.rowlock.systemtest.process.PostgresServer;
 import io.rowlock.systemtest.process.TestServers;
 import io.rowlock.testkit.project.ProjectLayout;
+import io.rowlock.testkit.project.Release;
 import io.rowlock.testkit.wait.Wait;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -243,9 +243,8 @@ class OutboxTest {
 
     @Test
     void anUpgradeGrantsProduceManyOnceToTheRolesThatMayProduce() throws SQLException {
-        PostgresAccess owner = OutboxDatabase.createEmpty(postgres.access(), "older");
-        OutboxDatabase.run(owner, ReleasedSql.upTo("outbox-3"));
-        OutboxDatabase database = OutboxDatabase.withApplication(postgres.access(), owner, "older_app");
+        OutboxDatabase database = OutboxDatabase.createReleased(Release.SECOND, postgres.access(), "older");
+        PostgresAccess owner = database.owner();
         String call = "SELECT rowlock.produce_many('t', ARRAY['k'], ARRAY['v'])";
 
         OutboxDatabase.run(owner, InstallScript.text());

@@ -12,6 +12,7 @@ import io.rowlock.systemtest.Rights;
 import io.rowlock.systemtest.process.PostgresAccess;
 import io.rowlock.systemtest.process.PostgresServer;
 import io.rowlock.systemtest.process.TestServers;
+import io.rowlock.testkit.project.Release;
 import io.rowlock.testkit.tier.SafetyTier;
 import io.rowlock.testkit.wait.Wait;
 import java.sql.Connection;
@@ -362,18 +363,14 @@ class ScheduleTest {
     }
 
     @Test
-    void aDatabaseWithTheReleasedScriptKeepsWorkingAndUpgradesWhileAttached() {
-        OutboxDatabase older = OutboxDatabase.createReleased(postgres.access(), "older");
+    void anUpgradeLetsTheRolesThatMayProduceScheduleUntilTheOwnerRevokesThat() {
+        OutboxDatabase older = OutboxDatabase.createReleased(Release.SECOND, postgres.access(), "older");
         broker.createTopic("older", 1);
-        older.attachTo(broker, "older");
         older.run("SELECT rowlock.produce('older', 'k', 'before')");
-        older.awaitEmpty();
 
         OutboxDatabase.run(older.owner(), InstallScript.text());
         older.run("SELECT rowlock.schedule('a', now(), 'older', 'k', 'after')");
-        // A new connection makes the relay check the functions before its regular 10 s are over.
-        OutboxDatabase.run(
-                postgres.access(), "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE datname = 'older'");
+        older.attachTo(broker, "older");
 
         Wait.await("the record arrives")
                 .untilAsserted(() -> assertThat(values("older")).containsExactly("before", "after"));

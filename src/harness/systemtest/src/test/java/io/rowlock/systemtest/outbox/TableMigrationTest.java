@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rowlock.sql.InstallScript;
 import io.rowlock.systemtest.OutboxDatabase;
-import io.rowlock.systemtest.ReleasedSql;
 import io.rowlock.systemtest.process.PostgresAccess;
+import io.rowlock.testkit.project.Release;
 import java.sql.SQLException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -235,15 +235,16 @@ class TableMigrationTest extends TableFixture {
     }
 
     @Test
-    void sinksContinueWhileTheirDatabaseIsUpgraded() throws SQLException {
-        OutboxDatabase older = OutboxDatabase.createWithFirstSinks(postgres.access(), "older");
+    void aSinkOfAnOlderReleaseWorksAfterTheUpgrade() throws SQLException {
+        OutboxDatabase older = OutboxDatabase.createReleased(Release.THIRD, postgres.access(), "older");
         createTopic("older", 2);
-        older.attachTo(broker, "older");
-        older.own("SELECT rowlock.materialize('older', 'older')");
-        send("older", 0, 2, "bad=no JSON", "a=2");
-        older.await("SELECT value FROM older", "2");
+        older.own("SELECT rowlock.materialize('older', 'older')", """
+                INSERT INTO rowlock.sink_parked (sink_id, partition, record_offset, reason, message)
+                SELECT id, 0, 0, 'REJECTED', 'No JSON' FROM rowlock.sink""");
+        send("older", 0, 2, "a=2");
 
-        older.own(InstallScript.text(), ReleasedSql.upTo("table-1"), InstallScript.text());
+        older.own(InstallScript.text());
+        older.attachTo(broker, "older");
         send("older", 1, 1, "a=1", "b=3");
 
         older.await("SELECT value FROM older ORDER BY key", "2", "3");

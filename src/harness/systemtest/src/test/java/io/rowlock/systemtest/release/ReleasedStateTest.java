@@ -11,6 +11,7 @@ import io.rowlock.testkit.project.Release;
 import io.rowlock.testkit.tier.SafetyTier;
 import java.nio.file.Path;
 import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.List;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,6 +37,10 @@ class ReleasedStateTest {
                 assertThat(SampleJournal.hasOverlappingGroup(node)).isTrue();
                 recorded.bucket().assertEvictedTo(recorded.bucketDirectory());
             }
+            if (release != Release.newest()) {
+                // The nodes serve only the SQL of the previous release.
+                installSql(recorded.applicationDatabase());
+            }
             node.start();
             String bootstrap = node.bootstrap();
 
@@ -54,7 +59,7 @@ class ReleasedStateTest {
             if (sinceThird) {
                 assertStateOfThirdReleaseContinues(recorded, release, files);
             }
-            assertWorksBeforeAndAfterItsUpgrade(recorded.applicationDatabase(), release, bootstrap);
+            assertWorksBeforeAndAfterInstallSql(recorded.applicationDatabase(), release, bootstrap);
             assertThat(recorded.warnings()).isEmpty();
             SampleRights.assertEnforced(SampleState.securedAddress(node));
             if (sinceThird) {
@@ -79,16 +84,19 @@ class ReleasedStateTest {
         SampleDeclarations.assertStillOwned(node, release.file("declarations.yaml"), files);
     }
 
-    /** An application's owner upgrades its SQL later than the nodes, or never. */
-    private static void assertWorksBeforeAndAfterItsUpgrade(OutboxDatabase database, Release release, String bootstrap)
+    private static void installSql(OutboxDatabase database) throws SQLException {
+        try (Connection connection = database.owner().connect()) {
+            InstallScript.install(connection);
+        }
+    }
+
+    private static void assertWorksBeforeAndAfterInstallSql(OutboxDatabase database, Release release, String bootstrap)
             throws Exception {
         SampleOutbox outbox = new SampleOutbox(database, "shop");
         outbox.assertRelayedOnce(bootstrap);
         outbox.assertPositionAdvances();
-        try (Connection connection = database.owner().connect()) {
-            InstallScript.install(connection);
-        }
-        assertThat(SqlNames.of(database.owner())).containsAll(release.lines("application-sql-names.txt"));
+        installSql(database);
+        assertThat(SqlNames.of(database.owner())).containsAll(Release.newest().lines("application-sql-names.txt"));
         outbox.assertStillWorks(bootstrap);
         if (release.isAtLeast(Release.THIRD)) {
             new SampleTables(database).assertStillWork(bootstrap);

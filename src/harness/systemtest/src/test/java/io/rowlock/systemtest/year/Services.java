@@ -128,7 +128,7 @@ record Services(Site site) {
         site.shop.run(PageRun.code(inbox, "sql"));
         site.shop.run(PageRun.code(inbox, "sql").replace("billing", "released"));
         String released = Files.readString(
-                ProjectLayout.root().resolve("src/harness/systemtest/src/test/resources/released-sql/worker.md"));
+                ProjectLayout.root().resolve("src/harness/systemtest/src/test/resources/released-worker.md"));
         return List.of(
                 python(
                         Subscriber.withAccounts("python-own", site.shop, "public"),

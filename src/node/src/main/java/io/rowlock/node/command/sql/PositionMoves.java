@@ -93,7 +93,7 @@ final class PositionMoves {
     private void requireApplicationDatabase() throws SQLException {
         try (Statement statement = application.createStatement();
                 ResultSet row = statement.executeQuery(
-                        "SELECT to_regclass('rowlock.cluster') IS NOT NULL, to_regproc('rowlock.move_positions') IS NULL")) {
+                        "SELECT to_regclass('rowlock.cluster') IS NOT NULL, to_regproc('rowlock.sql_revision') IS NULL")) {
             if (row.next() && row.getBoolean(1)) {
                 throw CommandException.usage(
                         "JDBC_URL names a cluster's database, whose positions move by themselves.");

@@ -292,9 +292,6 @@ final class SinkSession {
             planInbox(plan, records);
             return CompletableFuture.completedFuture(plan);
         }
-        risk = sink.target().hasOldSql()
-                ? " depends on the order of its reads if a key is in several partitions: run rowlock install-sql in that database."
-                : null;
         TableRows rows = new TableRows(sink, environment.schemas(), access());
         records.accept(plan, rows);
         if (!rows.lacksSchema()) {
@@ -333,15 +330,12 @@ final class SinkSession {
         String name = sink.target().topic();
         TopicInfo target = name == null ? null : environment.image().get().topic(name);
         int partitions = target == null ? 1 : target.partitions().size();
-        boolean keepsPartitions =
-                partitions == intake.partitions().size() && !sink.target().hasOldSql();
+        boolean keepsPartitions = partitions == intake.partitions().size();
         records.accept(new IntakeRecords(intake.partitions().size(), keepsPartitions));
         risk = keepsPartitions || partitions == 1
                 ? null
                 : " partitions all keys as the Java client does, which moves those of librdkafka: "
-                        + (sink.target().hasOldSql()
-                                ? "run rowlock install-sql in that database."
-                                : "give it as many partitions as its target.");
+                        + "give it as many partitions as its target.";
     }
 
     private CompletionStage<Turn> write(SinkPlan plan) {

@@ -50,10 +50,7 @@ public interface OutboxSource {
      * @param hasRows false if a read would certainly find nothing in the main queue
      * @param untilDue the time until the next scheduled record is due, or null if none is due within 1 s
      */
-    record Poll(boolean hasRows, @Nullable Duration untilDue, boolean hasSinks) {
-        /** The result for a database whose SQL is too old to have scheduled records. */
-        public static final Poll UNSUPPORTED = new Poll(true, null, false);
-    }
+    record Poll(boolean hasRows, @Nullable Duration untilDue, boolean hasSinks) {}
 
     /**
      * The result of {@link #readOthers}.

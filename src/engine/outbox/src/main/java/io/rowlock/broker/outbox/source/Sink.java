@@ -34,14 +34,12 @@ public record Sink(
      * @param hasBinaryKeys whether the table takes each key as it is, without decoding it
      * @param writer the role whose login must write the table, or null for the source's
      * @param problem why the table may not be the one that applications read, or null
-     * @param hasOldSql whether the database still has the functions of 1.0.0
      */
     public record Target(
             @Nullable String topic,
             boolean hasBinaryKeys,
             @Nullable String writer,
-            @Nullable String problem,
-            boolean hasOldSql) {}
+            @Nullable String problem) {}
 
     /** What becomes of the records. */
     public enum Mode {

@@ -82,7 +82,7 @@ class SinkPlanTest {
                 1,
                 TOPIC.name(),
                 mode,
-                new Sink.Target(null, true, null, null, false),
+                new Sink.Target(null, true, null, null),
                 Principal.ANONYMOUS,
                 0,
                 TOPIC.id(),

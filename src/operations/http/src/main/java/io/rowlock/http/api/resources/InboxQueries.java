@@ -120,7 +120,7 @@ record InboxQueries(OutboxQueries database) {
     private static List<Match> findMatching(Call call, Connection connection) throws SQLException {
         String part = Objects.requireNonNullElse(call.parameters().find(FILTER), "");
         String inbox = Objects.requireNonNullElse(call.parameters().find(INBOX), "");
-        if ((part + inbox).indexOf('\0') >= 0 || !OutboxQueries.hasTable(connection, "inbox")) {
+        if ((part + inbox).indexOf('\0') >= 0) {
             return List.of();
         }
         Map<String, Boolean> readable = new HashMap<>();
@@ -181,9 +181,7 @@ record InboxQueries(OutboxQueries database) {
     private void resolve(Call call, long id, String function, String outcome) {
         call.requireAlterCluster();
         boolean existed = database.use(call, connection -> {
-            List<String> topics = OutboxQueries.hasTable(connection, "inbox")
-                    ? visibleRows(call, connection, FAILED_TOPIC, row -> row.getString("topic"), id)
-                    : List.of();
+            List<String> topics = visibleRows(call, connection, FAILED_TOPIC, row -> row.getString("topic"), id);
             if (topics.isEmpty()) {
                 return false;
             }

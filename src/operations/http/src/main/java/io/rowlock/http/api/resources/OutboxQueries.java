@@ -137,10 +137,10 @@ final class OutboxQueries {
         });
     }
 
-    /** Returns one column. A database with older SQL has no scheduled records, and no id has a NUL. */
+    /** Returns one column. No id has a NUL. */
     private static List<String> findScheduled(Call call, Connection connection, @Nullable String id, String column)
             throws SQLException {
-        if (!hasTable(connection, "scheduled") || (id != null && id.indexOf('\0') >= 0)) {
+        if (id != null && id.indexOf('\0') >= 0) {
             return List.of();
         }
         return id == null
@@ -205,10 +205,6 @@ final class OutboxQueries {
                 outcome,
                 Long.toString(id),
                 call.name("outbox"));
-    }
-
-    static boolean hasTable(Connection connection, String name) throws SQLException {
-        return test(connection, "SELECT pg_catalog.to_regclass(?::text) IS NOT NULL", "rowlock." + name);
     }
 
     /** Runs a statement that returns one boolean. */
