@@ -713,63 +713,7 @@
           </configuration>
           <executions>
             <execution>
-              <id>api-of-d81aebf-is-kept</id>
-              <phase>verify</phase>
-              <goals>
-                <goal>cmp</goal>
-              </goals>
-              <configuration>
-                <oldVersion>
-                  <file>
-                    <path>${release.records}/d81aebf/api/${project.artifactId}.jar</path>
-                  </file>
-                </oldVersion>
-              </configuration>
-            </execution>
-            <execution>
-              <id>api-of-80f7a89e-is-kept</id>
-              <phase>verify</phase>
-              <goals>
-                <goal>cmp</goal>
-              </goals>
-              <configuration>
-                <oldVersion>
-                  <file>
-                    <path>${release.records}/80f7a89e/api/${project.artifactId}.jar</path>
-                  </file>
-                </oldVersion>
-              </configuration>
-            </execution>
-            <execution>
-              <id>api-of-18d862f0-is-kept</id>
-              <phase>verify</phase>
-              <goals>
-                <goal>cmp</goal>
-              </goals>
-              <configuration>
-                <oldVersion>
-                  <file>
-                    <path>${release.records}/18d862f0/api/${project.artifactId}.jar</path>
-                  </file>
-                </oldVersion>
-              </configuration>
-            </execution>
-            <execution>
-              <id>api-of-960139fc-is-kept</id>
-              <phase>verify</phase>
-              <goals>
-                <goal>cmp</goal>
-              </goals>
-              <configuration>
-                <oldVersion>
-                  <file>
-                    <path>${release.records}/960139fc/api/${project.artifactId}.jar</path>
-                  </file>
-                </oldVersion>
-              </configuration>
-            </execution>
-            <execution>
-              <id>api-of-5bdda9de-is-kept</id>
+              <id>released-api-is-kept</id>
               <phase>verify</phase>
               <goals>
                 <goal>cmp</goal>

@@ -1,4 +1,4 @@
--- One line for each view column and each function that operators may use.
+-- One line for each view column and each function. The script keep-documented removes those that the manual does not show.
 SELECT format('view %s column %s %s %s', c.relname, a.attnum, a.attname, format_type(a.atttypid, NULL))
 FROM pg_class AS c
 JOIN pg_attribute AS a ON a.attrelid = c.oid

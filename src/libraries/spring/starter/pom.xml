@@ -57,17 +57,6 @@
       <plugin>
         <groupId>com.github.siom79.japicmp</groupId>
         <artifactId>japicmp-maven-plugin</artifactId>
-        <executions>
-          <!-- These releases have no starter. -->
-          <execution>
-            <id>api-of-d81aebf-is-kept</id>
-            <phase>none</phase>
-          </execution>
-          <execution>
-            <id>api-of-80f7a89e-is-kept</id>
-            <phase>none</phase>
-          </execution>
-        </executions>
       </plugin>
     </plugins>
   </build>

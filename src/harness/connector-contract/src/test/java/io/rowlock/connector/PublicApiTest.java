@@ -12,9 +12,6 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.MethodType;
-import java.util.List;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -65,17 +62,6 @@ class PublicApiTest {
                         "ShareGroupAcknowledgement",
                         "TransactionalEmitter",
                         "package-info");
-    }
-
-    @Test
-    void headersStillLinkAsLists() throws ReflectiveOperationException {
-        MethodType list = MethodType.methodType(List.class);
-        MethodHandles.Lookup outside = MethodHandles.publicLookup();
-        assertThat(outside.findVirtual(ConsumerRecord.class, "headers", list)).isNotNull();
-        assertThat(outside.findVirtual(IncomingKafkaRecord.class, "getHeaders", list))
-                .isNotNull();
-        assertThat(outside.findVirtual(IncomingKafkaRecordMetadata.class, "getHeaders", list))
-                .isNotNull();
     }
 
     @Test

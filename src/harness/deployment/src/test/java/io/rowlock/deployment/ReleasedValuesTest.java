@@ -12,29 +12,22 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.api.Test;
 
 /** Tests that the chart accepts every released value, and that the chart, the overlays and the components keep their paths. */
 class ReleasedValuesTest {
 
-    static List<Release> releases() {
-        return Release.SECOND.andLater();
-    }
-
-    @ParameterizedTest
-    @MethodSource("releases")
-    void valuesKeepTheirNamesTypesAndChoices(Release release) throws IOException {
-        List<String> released = values(release.file("chart-values.schema.json"));
+    @Test
+    void valuesKeepTheirNamesTypesAndChoices() throws IOException {
+        List<String> released = values(Release.newest().file("chart-values.schema.json"));
         assertThat(released).contains("$.postgresql.mode enum bundled");
         assertThat(values(ProjectLayout.root().resolve("kubernetes/chart/values.schema.json")))
                 .containsAll(released);
     }
 
-    @ParameterizedTest
-    @MethodSource("releases")
-    void manifestsKeepTheirPaths(Release release) {
-        assertThat(release.lines("paths.txt"))
+    @Test
+    void manifestsKeepTheirPaths() {
+        assertThat(Release.newest().lines("paths.txt"))
                 .allSatisfy(
                         path -> assertThat(ProjectLayout.root().resolve(path)).isRegularFile());
     }

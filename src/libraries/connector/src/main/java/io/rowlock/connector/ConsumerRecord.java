@@ -23,8 +23,7 @@ public record ConsumerRecord<K, V>(
         long timestamp,
         @Nullable K key,
         @Nullable V value,
-        Headers<RecordHeader> headers)
-        implements Headers.ListAccessor {
+        Headers<RecordHeader> headers) {
 
     public ConsumerRecord {
         Objects.requireNonNull(headers, "headers");

@@ -39,14 +39,4 @@ public final class Headers<H extends RecordHeader> extends AbstractList<H> imple
     public int size() {
         return all.size();
     }
-
-    /** Makes the compiler keep the method that returns a list. Programs that were compiled against release 1.0.0 link to it. */
-    interface ListAccessor {
-        List<RecordHeader> headers();
-    }
-
-    /** Like {@link ListAccessor}. */
-    interface ListGetter {
-        List<RecordHeader> getHeaders();
-    }
 }

@@ -18,8 +18,7 @@ import org.eclipse.microprofile.reactive.messaging.Metadata;
 import org.jspecify.annotations.Nullable;
 
 /** The message that an incoming channel emits for one record. Thread-safe. */
-public final class IncomingKafkaRecord<K, T>
-        implements Headers.ListGetter, ContextAwareMessage<T>, MetadataInjectableMessage<T> {
+public final class IncomingKafkaRecord<K, T> implements ContextAwareMessage<T>, MetadataInjectableMessage<T> {
 
     static {
         ApiAccess.register(new Access());
@@ -67,7 +66,6 @@ public final class IncomingKafkaRecord<K, T>
         return source.getTimestamp();
     }
 
-    @Override
     public Headers<RecordHeader> getHeaders() {
         return source.getHeaders();
     }

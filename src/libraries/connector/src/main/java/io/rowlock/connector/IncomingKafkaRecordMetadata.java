@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Metadata of an incoming message: the topic, partition, offset, key, timestamp and headers of its record. Immutable.
  */
-public final class IncomingKafkaRecordMetadata<K, T> implements Headers.ListGetter {
+public final class IncomingKafkaRecordMetadata<K, T> {
 
     private final IncomingRecord source;
     private final String channel;
@@ -69,7 +69,6 @@ public final class IncomingKafkaRecordMetadata<K, T> implements Headers.ListGett
         return source.timestampType();
     }
 
-    @Override
     public Headers<RecordHeader> getHeaders() {
         return new Headers<>(source.headers());
     }

@@ -46,8 +46,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Tests the Prometheus metrics of three nodes after some traffic, and the alerts and dashboards that use them.
@@ -309,10 +307,9 @@ class MetricsTest {
     }
 
     /** Each line of the file has a name, a type and the labels. */
-    @ParameterizedTest
-    @EnumSource(Release.class)
-    void releasedMetricsKeepTheirTypesAndLabels(Release release) {
-        assertThat(release.lines("metrics.txt")).allSatisfy(line -> {
+    @Test
+    void releasedMetricsKeepTheirTypesAndLabels() {
+        assertThat(Release.newest().lines("metrics.txt")).allSatisfy(line -> {
             List<String> words = List.of(line.split(" "));
             assertThat(seen.types()).containsEntry(words.get(0), words.get(1));
             assertThat(labels(words.get(0), words.get(1)))

@@ -30,16 +30,15 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Tests that today's node accepts every released setting, and has every released SQL view, SQL function, route, command and option.
+ * Tests that today's node has every setting, SQL view, SQL function, route, command and option that the previous release's manual shows.
  * {@code MetricsTest} checks the released metrics, because their labels appear only with traffic.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ReleasedNamesTest {
+    private static final Release RELEASE = Release.newest();
     private static final String BROKER = "rowlock.broker.";
 
     /** {@link RowlockProcess} sets these itself. */
@@ -69,9 +68,9 @@ class ReleasedNamesTest {
     private final RowlockProcess node = TestServers.node("released-names", everySetting());
 
     /** By name, with the released default. It is empty where there is none. */
-    private static Map<String, String> released(Release release, String file) {
+    private static Map<String, String> released(String file) {
         Map<String, String> settings = new HashMap<>();
-        for (String line : release.lines(file)) {
+        for (String line : RELEASE.lines(file)) {
             String[] parts = line.split("=", 2);
             settings.put(parts[0].replace("<name>", "extra"), parts[1]);
         }
@@ -79,10 +78,7 @@ class ReleasedNamesTest {
     }
 
     private Map<String, String> everySetting() {
-        Map<String, String> settings = new HashMap<>();
-        for (Release release : Release.values()) {
-            settings.putAll(released(release, "node-settings.txt"));
-        }
+        Map<String, String> settings = released("node-settings.txt");
         settings.keySet().removeAll(SET_BY_HARNESS);
         settings.putAll(BROKER_SETTINGS_WITHOUT_DEFAULT);
         String port = Integer.toString(FreePorts.take());
@@ -120,12 +116,11 @@ class ReleasedNamesTest {
         postgres.close();
     }
 
-    @ParameterizedTest
-    @EnumSource(Release.class)
-    void brokerSettingsAreInEffect(Release release) throws Exception {
+    @Test
+    void brokerSettingsAreInEffect() throws Exception {
         try (Admin admin = admin()) {
             Config config = describe(admin, new ConfigResource(ConfigResource.Type.BROKER, "1"));
-            Map<String, String> expected = released(release, "node-settings.txt");
+            Map<String, String> expected = released("node-settings.txt");
             expected.keySet().removeIf(name -> !name.startsWith(BROKER));
             expected.putAll(BROKER_SETTINGS_WITHOUT_DEFAULT);
             RUN_TIME_SETTINGS.forEach((name, value) -> expected.put(BROKER + name, value));
@@ -134,17 +129,16 @@ class ReleasedNamesTest {
         }
     }
 
-    @ParameterizedTest
-    @EnumSource(Release.class)
-    void topicSettingsAreAcceptedAndKeepTheirDefaults(Release release) throws Exception {
-        Map<String, String> settings = released(release, "topic-settings.txt");
+    @Test
+    void topicSettingsAreAcceptedAndKeepTheirDefaults() throws Exception {
+        Map<String, String> settings = released("topic-settings.txt");
         try (Admin admin = admin()) {
             admin.createTopics(List.of(
-                            new NewTopic("all-set-" + release, 1, (short) 1).configs(settings),
-                            new NewTopic("defaults-" + release, 1, (short) 1)))
+                            new NewTopic("all-set", 1, (short) 1).configs(settings),
+                            new NewTopic("defaults", 1, (short) 1)))
                     .all()
                     .get();
-            Config allSet = describe(admin, new ConfigResource(ConfigResource.Type.TOPIC, "all-set-" + release));
+            Config allSet = describe(admin, new ConfigResource(ConfigResource.Type.TOPIC, "all-set"));
             settings.forEach((name, value) -> assertSetting(allSet, name, value));
             // Kafka lacks these settings, so a topic lists them only while they are set.
             settings.keySet()
@@ -153,17 +147,16 @@ class ReleasedNamesTest {
                             || name.startsWith("retention.consumers")
                             || name.equals("deletion.protection")
                             || name.equals("remote.log.outage.policy"));
-            Config defaults = describe(admin, new ConfigResource(ConfigResource.Type.TOPIC, "defaults-" + release));
+            Config defaults = describe(admin, new ConfigResource(ConfigResource.Type.TOPIC, "defaults"));
             settings.forEach((name, value) -> assertSetting(defaults, name, value));
         }
     }
 
-    @ParameterizedTest
-    @MethodSource("sinceSecond")
-    void groupSettingsKeepTheirDefaults(Release release) throws Exception {
+    @Test
+    void groupSettingsKeepTheirDefaults() throws Exception {
         try (Admin admin = admin()) {
             ConfigResource group = new ConfigResource(ConfigResource.Type.GROUP, "defaults");
-            Map<String, String> settings = released(release, "group-settings.txt");
+            Map<String, String> settings = released("group-settings.txt");
             settings.replaceAll(CHANGED_GROUP_DEFAULTS::getOrDefault);
             Config defaults = describe(admin, group);
             for (Map.Entry<String, String> setting : settings.entrySet()) {
@@ -175,10 +168,6 @@ class ReleasedNamesTest {
             Config config = describe(admin, group);
             settings.forEach((name, value) -> assertSetting(config, name, value));
         }
-    }
-
-    static List<Release> sinceSecond() {
-        return Release.SECOND.andLater();
     }
 
     private Admin admin() {
@@ -196,47 +185,37 @@ class ReleasedNamesTest {
     }
 
     /** The position of a column counts too, because scripts read {@code SELECT *}. */
-    @ParameterizedTest
-    @EnumSource(Release.class)
-    void viewsKeepTheirColumnsAndFunctionsTheirSignatures(Release release) throws Exception {
-        assertThat(SqlNames.of(postgres.access())).containsAll(release.lines("sql-names.txt"));
+    @Test
+    void viewsKeepTheirColumnsAndFunctionsTheirSignatures() throws Exception {
+        assertThat(SqlNames.of(postgres.access())).containsAll(RELEASE.lines("sql-names.txt"));
     }
 
-    @ParameterizedTest
-    @MethodSource("sinceSecond")
-    void anApplicationsDatabaseGetsTheReleasedViewsAndFunctions(Release release) throws Exception {
-        assertThat(SqlNames.of(application.owner())).containsAll(release.lines("application-sql-names.txt"));
+    @Test
+    void anApplicationsDatabaseGetsTheReleasedViewsAndFunctions() throws Exception {
+        assertThat(SqlNames.of(application.owner())).containsAll(RELEASE.lines("application-sql-names.txt"));
     }
 
     @Test
     void commandsKeepTheirOptions() {
-        Set<String> names = CommandNames.of(node);
-        assertThat(sinceSecond())
-                .allSatisfy(release -> assertThat(names).containsAll(release.lines("command-names.txt")));
+        assertThat(CommandNames.of(node)).containsAll(RELEASE.lines("command-names.txt"));
     }
 
-    /** The requests need an empty registry. Each release only appends some, so those of the newest cover all releases. */
+    /** The requests need an empty registry. */
     @Test
     void registryRoutesKeepTheirStatusesAndFields() {
-        List<String> requests = Release.newest().lines("registry-requests.txt");
-        List<String> responses = RegistryResponses.of(node, requests);
-        assertThat(sinceSecond()).allSatisfy(release -> {
-            assertThat(requests)
-                    .startsWith(release.lines("registry-requests.txt").toArray(String[]::new));
-            assertThat(responses).containsAll(release.lines("registry-responses.txt"));
-        });
+        assertThat(RegistryResponses.of(node, RELEASE.lines("registry-requests.txt")))
+                .containsAll(RELEASE.lines("registry-responses.txt"));
     }
 
     /** Each command starts a JVM. */
-    @ParameterizedTest
-    @MethodSource("sinceSecond")
+    @Test
     @LongTier
     @Timeout(1800)
-    void commandsKeepTheirExitCodesAndJsonFields(Release release, @TempDir Path files) throws Exception {
-        PostgresAccess database = OutboxDatabase.createEmpty(postgres.access(), "commands_" + release);
+    void commandsKeepTheirExitCodesAndJsonFields(@TempDir Path files) throws Exception {
+        PostgresAccess database = OutboxDatabase.createEmpty(postgres.access(), "commands");
         try (RowlockProcess empty = TestServers.node("released-commands", database.nodeSettings())) {
-            assertThat(CommandOutputs.of(empty, database, release.lines("commands.txt"), files))
-                    .containsAll(release.lines("command-outputs.txt"));
+            assertThat(CommandOutputs.of(empty, database, RELEASE.lines("commands.txt"), files))
+                    .containsAll(RELEASE.lines("command-outputs.txt"));
         }
     }
 

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 
-/** The releases that today's build must stay compatible with, oldest first, and the files that record them. */
+/** The releases whose data today's build must open, oldest first, and the files that record them. Only the newest has recorded names. */
 public enum Release {
     FIRST("d81aebf"),
     SECOND("80f7a89e"),

@@ -9,8 +9,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests that the records and the build, which cannot read {@link Release}, cover the same releases. */
 class ReleaseTest {
@@ -25,9 +23,9 @@ class ReleaseTest {
         }
     }
 
-    @ParameterizedTest
-    @EnumSource(Release.class)
-    void japicmpChecksEveryRecordedLibrary(Release release) throws IOException {
+    @Test
+    void japicmpChecksEveryRecordedLibrary() throws IOException {
+        Release release = Release.newest();
         assertThat(Files.readString(ProjectLayout.root().resolve("pom.xml")))
                 .contains("${release.records}/" + release + "/api/${project.artifactId}.jar");
         List<String> jars;
@@ -45,7 +43,7 @@ class ReleaseTest {
             assertThat(ProjectLayout.root().resolve("src/" + module + "/pom.xml"))
                     .content()
                     .contains("japicmp-maven-plugin")
-                    .doesNotContain("api-of-" + release + "-is-kept");
+                    .doesNotContain("released-api-is-kept");
         });
     }
 }

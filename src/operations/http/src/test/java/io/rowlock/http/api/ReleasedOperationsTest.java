@@ -10,22 +10,16 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.api.Test;
 import org.yaml.snakeyaml.Yaml;
 
-/** Compares the OpenAPI document with each release's. The other tests of this package check the node against the document. */
+/** Compares the OpenAPI document with the previous release's. The other tests of this package check the node against the document. */
 class ReleasedOperationsTest {
 
-    static List<Release> releases() {
-        return Release.SECOND.andLater();
-    }
-
-    @ParameterizedTest
-    @MethodSource("releases")
-    void operationsKeepTheirParametersAndFieldsAndRequireNoNewOnes(Release release) throws IOException {
-        Outline released = new Outline(
-                OpenApi.JSON.valueToTree(new Yaml().<Object>load(Files.readString(release.file("openapi.yaml")))));
+    @Test
+    void operationsKeepTheirParametersAndFieldsAndRequireNoNewOnes() throws IOException {
+        String document = Files.readString(Release.newest().file("openapi.yaml"));
+        Outline released = new Outline(OpenApi.JSON.valueToTree(new Yaml().<Object>load(document)));
         Outline today = new Outline(OpenApi.DOCUMENT);
 
         assertThat(released.names).contains("get /topics/{topic} response 200 application/json.name");
