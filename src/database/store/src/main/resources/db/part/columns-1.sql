@@ -1,4 +1,4 @@
--- The columns, indexes and types that outbox-5.sql, schedule-2.sql, sink-2.sql and table-2.sql need. Only the first run locks anything.
+-- The columns, indexes and types that the relay's cursor and the materialized tables need. Only the first run locks anything.
 
 -- A waiting request for an exclusive lock blocks all later users of its table. So each attempt is short, and a failed one releases all locks.
 CREATE OR REPLACE FUNCTION rowlock.install_lock(VARIADIC relations regclass[]) RETURNS void
@@ -19,6 +19,7 @@ BEGIN
         USING ERRCODE = 'lock_not_available', HINT = 'Run it again when they have ended.';
 END
 $$;
+
 REVOKE ALL ON FUNCTION rowlock.install_lock FROM PUBLIC;
 
 CREATE OR REPLACE FUNCTION rowlock.set_xact() RETURNS trigger
@@ -44,6 +45,7 @@ BEGIN
         WHERE found_table <> target AND (SELECT relkind IN ('r', 'p') FROM pg_class WHERE oid = found_table) LIMIT 1);
 END
 $$;
+
 GRANT EXECUTE ON FUNCTION rowlock.table_problem TO PUBLIC;
 
 DO $$

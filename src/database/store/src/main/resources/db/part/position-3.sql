@@ -33,6 +33,7 @@ BEGIN
     END;
 END
 $$;
+
 REVOKE ALL ON FUNCTION rowlock.position_lock_key, rowlock.position_check_fence FROM PUBLIC;
 
 -- Like install_lock of columns-1.sql. If that part is still to run, this also takes its locks: a transaction that has produced

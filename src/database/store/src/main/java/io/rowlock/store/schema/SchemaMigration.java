@@ -94,30 +94,28 @@ public final class SchemaMigration {
                 .callbacks(announcement);
     }
 
-    /** What the migrations insert. Like them, these files are never edited. */
+    /**
+     * What the migrations insert. A migration's checksum does not cover these files, but their tables and views must never change. They
+     * define only the functions that a view, a trigger or a grant needs, because {@link ClusterFunctions} installs all afterwards.
+     */
     private static Map<String, String> parts() {
         Map<String, String> parts = new HashMap<>(Map.of("tables-3", InstallScript.part("tables/tables-3")));
         Stream.of(
                         "outbox-1",
                         "outbox-2",
-                        "outbox-3",
                         "outbox-4",
-                        "position-rules-1",
-                        "position-rules-2",
                         "schedule-1",
                         "sink-1",
                         "table-1",
                         "columns-1",
                         "outbox-5",
-                        "schedule-2",
-                        "sink-2",
                         "table-2",
-                        "table-3",
                         "position-3",
                         "inbox-1",
-                        "inbox-2",
                         "table-4")
                 .forEach(name -> parts.put(name, InstallScript.part("/db/part/" + name)));
+        Stream.of("inbox-2", "outbox-3", "position-rules-1", "position-rules-2", "schedule-2", "sink-2", "table-3")
+                .forEach(name -> parts.put(name, "-- This part has only functions."));
         return parts;
     }
 
