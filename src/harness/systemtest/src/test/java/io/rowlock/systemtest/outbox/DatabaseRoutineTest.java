@@ -100,7 +100,8 @@ class DatabaseRoutineTest extends InboxFixture {
 
             older.own(InstallScript.text());
 
-            older.await("SELECT concat(key, '=', value, '@', record_offset) FROM waiting ORDER BY key", "a=1@0", "b=2@1");
+            older.await(
+                    "SELECT concat(key, '=', value, '@', record_offset) FROM waiting ORDER BY key", "a=1@0", "b=2@1");
             assertThat(Wait.result(source.consumersOf(Set.of("waiting"))).topics())
                     .containsExactly("waiting");
         } finally {
