@@ -23,6 +23,10 @@
       <groupId>io.rowlock</groupId>
       <artifactId>rowlock-planner</artifactId>
     </dependency>
+    <dependency>
+      <groupId>com.fasterxml.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
+    </dependency>
   </dependencies>
 
   <profiles>

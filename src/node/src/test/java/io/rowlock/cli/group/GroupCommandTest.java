@@ -98,8 +98,8 @@ class GroupCommandTest extends OnOneNode {
         CommandRun member = command().start("consume busy -g working");
         Wait.until("the record", () -> member.out().equals("1\n"));
 
-        assertThat(command().run("group describe working --json").column("members", "partitions"))
-                .containsExactly("1");
+        assertThat(command().run("group describe working --json").column("members", "assignment"))
+                .containsExactly("[{\"topic\":\"busy\",\"partitions\":[0]}]");
         assertThat(column("working", "members").get(0)).contains("rowlock-cli");
         assertThat(fail(1, "group reset-offsets working --to earliest -t busy --yes"))
                 .contains("has 1 member");
@@ -116,7 +116,11 @@ class GroupCommandTest extends OnOneNode {
         run("group reset-offsets --topic named --to earliest --yes", name);
 
         assertThat(run("group list")).contains("evil\\u001b[2J\\n\\u202e  ").doesNotContain("\u001b");
-        assertThat(command().run("group describe --json", name).json().getString("group"))
+        assertThat(command()
+                        .run("group describe --json", name)
+                        .json()
+                        .getJsonObject("group")
+                        .getString("id"))
                 .isEqualTo(name);
         assertThat(fail(2, "group delete", name)).doesNotContain("\u001b").hasLineCount(3);
     }

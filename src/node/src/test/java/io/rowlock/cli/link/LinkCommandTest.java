@@ -9,6 +9,7 @@ import io.rowlock.cli.OnOneNode;
 import io.rowlock.testkit.port.FreePorts;
 import io.rowlock.testkit.tier.SafetyTier;
 import io.rowlock.testkit.wait.Wait;
+import jakarta.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -61,6 +62,14 @@ class LinkCommandTest extends OnOneNode {
         return command().run("link status --json " + name);
     }
 
+    private static JsonObject linkOf(String name) {
+        return status(name).json().getJsonObject("link");
+    }
+
+    private static List<String> settings(String name, String field) {
+        return linkOf(name).getJsonArray("settings").getValuesAs((JsonObject setting) -> setting.getString(field));
+    }
+
     private static void awaitCopied(String name, int end) {
         Wait.await("the records are copied")
                 .untilAsserted(() -> assertThat(status(name).column("partitions", "copiedEnd"))
@@ -86,7 +95,7 @@ class LinkCommandTest extends OnOneNode {
 
         command().input("d\n").run("produce orders");
         assertThat(run("consume orders --exit --format %o=%s,")).isEqualTo("0=a,1=b,2=c,4=d,");
-        assertThat(status("orders").json().getString("state")).isEqualTo("promoted");
+        assertThat(linkOf("orders").getString("state")).isEqualTo("promoted");
         run("link delete orders --yes");
         assertThat(fail(1, "link status orders")).contains("rowlock link list").doesNotContain("user list");
         atSource().run("link unseal orders");
@@ -111,7 +120,7 @@ class LinkCommandTest extends OnOneNode {
         run("link alter payments --throttle 1");
         Wait.await("the throttle holds records back").untilAsserted(() -> {
             atSource().input("x".repeat(10_000)).run("produce payments");
-            assertThat(status("payments").json().getInt("lagRecords")).isGreaterThan(2);
+            assertThat(linkOf("payments").getInt("lagRecords")).isGreaterThan(2);
         });
 
         assertThat(fail(3, "link promote payments --yes --wait 200ms")).contains("Waiting: ", "in time: ", "payments");
@@ -142,16 +151,16 @@ class LinkCommandTest extends OnOneNode {
                         .run("link alter stock -g a -g b.* --no-acls --throttle 1MB --source-config", config.toString())
                         .err())
                 .contains("ignores these properties", "acks");
-        assertThat(status("stock").column("settings", "value"))
-                .containsExactlyInAnyOrder(address(), "stock", "a", "b.*", "false", "1000000", "PLAINTEXT");
+        assertThat(settings("stock", "value"))
+                .containsExactlyInAnyOrder(address(), "stock", "a\nb.*", "false", "1000000", "PLAINTEXT");
         run("link alter stock --throttle off --reset group,no-acls,source-config");
-        assertThat(status("stock").column("settings", "setting")).containsExactly("bootstrap.servers", "topics");
+        assertThat(settings("stock", "name")).containsExactly("bootstrap.servers", "topics");
         assertThat(fail(2, "link alter stock")).contains("nothing to change");
         assertThat(fail(2, "link alter stock --reset topic")).contains("--reset is 'topic'");
         assertThat(fail(1, "link create stock -t other --source " + address())).contains("rowlock link alter");
 
         run("link pause stock");
-        assertThat(status("stock").json().getString("state")).isEqualTo("paused");
+        assertThat(linkOf("stock").getString("state")).isEqualTo("paused");
         atSource().input("d\n").run("produce stock");
         run("link resume stock");
         awaitCopied("stock", 4);

@@ -39,10 +39,10 @@ class TopicCommandTest extends OnOneNode {
                 cleanup.policy  compact,delete  topic
                 segment.ms      3600000         topic
                 """);
-        assertThat(command().run("topic describe orders --all-configs --json").column("configs", "config"))
+        assertThat(command().run("topic describe orders --all-configs --json").column("configs", "name"))
                 .contains("retention.ms");
         assertThat(run("topic --json list"))
-                .contains("{\"topic\":\"orders\",\"partitionCount\":3,\"replicationFactor\":1,");
+                .containsPattern("\\{\"name\":\"orders\",\"id\":\"[^\"]+\",\"partitions\":3,\"replicationFactor\":1,");
 
         run("topic delete orders --yes");
         assertThat(run("topic list")).doesNotContain("orders");

@@ -45,7 +45,7 @@ class TransactionCommandTest extends OnOneNode {
             assertThat(run("transaction list --topic stuck"))
                     .containsPattern("\nstuck +Ongoing +\\d+ +60000 +1 +stuck\n");
             assertThat(run("transaction list --topic other")).isEmpty();
-            assertThat(command().run("transaction describe stuck --json").column("partitions", "topic"))
+            assertThat(command().run("transaction describe stuck --json").column("topics", "topic"))
                     .containsExactly("stuck");
             assertThat(fail(2, "transaction abort stuck")).contains("confirm with --yes");
 
@@ -75,11 +75,7 @@ class TransactionCommandTest extends OnOneNode {
     void listsProducersAndLeavesALiveTransactionToItsCoordinator() {
         try (KafkaProducer<String, String> producer = producer("live")) {
             begin(producer, "live");
-            String id = command()
-                    .run("transaction describe live --json")
-                    .json()
-                    .getJsonNumber("producerId")
-                    .toString();
+            String id = command().run("transaction describe live --json").json().getString("producerId");
 
             assertThat(run("topic producers live")).containsPattern("\n0 +" + id + " +\\d+ +0 +\\S+ +0\n");
             assertThat(run("topic storage live")).containsPattern("\n0 +1 +leader +[1-9]\\d* +0 +-\n");

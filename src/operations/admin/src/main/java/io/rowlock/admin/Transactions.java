@@ -35,6 +35,10 @@ public final class Transactions {
 
     private Transactions() {}
 
+    public static boolean isOpen(String state) {
+        return OPEN_STATES.contains(state);
+    }
+
     /**
      * The state of a transactional id.
      *
@@ -51,7 +55,7 @@ public final class Transactions {
             int coordinator) {
 
         public boolean isOpen() {
-            return OPEN_STATES.contains(state);
+            return Transactions.isOpen(state);
         }
 
         /** Whether the transaction has no decision yet. */

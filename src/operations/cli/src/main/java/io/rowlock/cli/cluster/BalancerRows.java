@@ -1,16 +1,14 @@
 package io.rowlock.cli.cluster;
 
+import io.rowlock.admin.result.BalancerOverview;
 import io.rowlock.cli.terminal.Row;
-import io.rowlock.protocol.message.DescribeBalancerResponse;
-import io.rowlock.protocol.message.DescribeBalancerResponse.DescribedMove;
-import io.rowlock.protocol.message.DescribeBalancerResponse.DescribedRefusal;
 
-/** The output of {@code rowlock cluster balancer}. */
+/** The text of {@code rowlock cluster balancer}. */
 final class BalancerRows {
 
     private BalancerRows() {}
 
-    static Row of(DescribeBalancerResponse status) {
+    static Row of(BalancerOverview status) {
         return new Row()
                 .with("state", status.state())
                 .with("retiringNodes", status.retiringNodes())
@@ -20,16 +18,16 @@ final class BalancerRows {
                 .with("moves", status.moves().stream().map(BalancerRows::of).toList());
     }
 
-    private static Row of(DescribedRefusal refusal) {
-        boolean general = refusal.partitions() == 0;
+    private static Row of(BalancerOverview.BalancerRefusal refusal) {
+        boolean general = refusal.partitions() == null;
         return new Row()
                 .with("reason", refusal.reason())
-                .with("partitions", general ? null : refusal.partitions())
+                .with("partitions", refusal.partitions())
                 .with("example", general ? null : refusal.topic() + "-" + refusal.partition())
                 .with("explanation", refusal.explanation());
     }
 
-    private static Row of(DescribedMove move) {
+    private static Row of(BalancerOverview.BalancerMove move) {
         return new Row()
                 .with("topic", move.topic())
                 .with("partition", move.partition())

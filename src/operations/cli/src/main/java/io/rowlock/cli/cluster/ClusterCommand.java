@@ -13,6 +13,7 @@ import io.rowlock.admin.Reassignments;
 import io.rowlock.admin.SecretRotation;
 import io.rowlock.admin.Topics;
 import io.rowlock.admin.Units;
+import io.rowlock.admin.result.BalancerOverview;
 import io.rowlock.cli.session.ClientCommand;
 import io.rowlock.cli.settings.ConfigOptions;
 import io.rowlock.cli.terminal.Output;
@@ -204,7 +205,8 @@ public final class ClusterCommand extends ClientCommand {
             @Parameters(paramLabel = "on|off", arity = "0..1", description = "The new state.") @Nullable String state) {
         return run(session -> {
             if (state == null) {
-                output().details(BalancerRows.of(BalancerStatus.describe(session, true)));
+                BalancerOverview status = BalancerOverview.of(BalancerStatus.describe(session, true));
+                output().details(status, BalancerRows.of(status));
             } else if (state.equals("on") || state.equals("off")) {
                 Configs.ofAllNodes(session)
                         .alter(List.of(

@@ -5,6 +5,7 @@ import io.rowlock.admin.AdminSession;
 import io.rowlock.admin.AdvertisedAddresses;
 import io.rowlock.admin.ClusterProblems;
 import io.rowlock.admin.CommandException;
+import io.rowlock.admin.result.Alert;
 import io.rowlock.cli.session.ClientCommand;
 import io.rowlock.cli.terminal.Output;
 import io.rowlock.cli.terminal.Row;
@@ -58,7 +59,7 @@ public final class DoctorCommand extends ClientCommand implements Callable<Integ
         List<DescribedProblem> risks = all.subList(problems.size(), all.size());
         List<ProblemGroup> groups = ProblemGroup.of(problems);
         if (output().isJson()) {
-            output().details(new Row().with("problems", rows(problems)).with("risks", rows(risks)));
+            output().details(new Row().with("problems", alerts(problems)).with("risks", alerts(risks)));
         } else {
             groups.forEach(this::print);
             if (problems.isEmpty()) {
@@ -88,7 +89,7 @@ public final class DoctorCommand extends ClientCommand implements Callable<Integ
         }
         ClusterProblems.acknowledge(session, ids);
         if (output().isJson()) {
-            output().details(new Row().with("acknowledged", rows(losses)));
+            output().details(new Row().with("acknowledged", alerts(losses)));
         } else if (losses.isEmpty()) {
             printLine("There are no losses.");
         } else {
@@ -124,15 +125,7 @@ public final class DoctorCommand extends ClientCommand implements Callable<Integ
         output().done(new Row(), text);
     }
 
-    private static List<Row> rows(List<DescribedProblem> problems) {
-        return problems.stream()
-                .map(each -> new Row()
-                        .with("severity", each.severity())
-                        .with("kind", each.kind())
-                        .with("node", each.node() < 0 ? null : each.node())
-                        .with("id", each.lossId().isEmpty() ? null : each.lossId())
-                        .with("message", each.message())
-                        .with("remedy", each.remedy()))
-                .toList();
+    private static List<Alert> alerts(List<DescribedProblem> problems) {
+        return problems.stream().map(Alert::of).toList();
     }
 }

@@ -7,6 +7,10 @@ import io.rowlock.admin.GroupAdmin;
 import io.rowlock.admin.GroupDescription;
 import io.rowlock.admin.OffsetReset;
 import io.rowlock.admin.Offsets;
+import io.rowlock.admin.result.GroupMember;
+import io.rowlock.admin.result.GroupOffset;
+import io.rowlock.admin.result.GroupSummary;
+import io.rowlock.admin.result.OffsetChange;
 import io.rowlock.cli.session.ClientCommand;
 import io.rowlock.cli.settings.ConfigOptions;
 import io.rowlock.cli.terminal.Confirmation;
@@ -15,7 +19,6 @@ import io.rowlock.cli.terminal.Preview;
 import io.rowlock.cli.terminal.Row;
 import io.rowlock.cli.terminal.Terminal;
 import io.rowlock.client.TopicPartition;
-import io.rowlock.client.admin.GroupMember;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -34,18 +37,19 @@ public class GroupCommand extends ClientCommand {
 
     @Command(description = "List the groups of all types.")
     int list() {
-        return run(session -> output().table(session.retrying(() -> listAll(session)), "There are no groups."));
+        return run(session -> output().table(
+                        session.retrying(() -> listAll(session)),
+                        group -> summary(group).with("coordinator", group.coordinator()),
+                        "There are no groups."));
     }
 
-    private static List<Row> listAll(AdminSession session) {
+    private static List<GroupSummary> listAll(AdminSession session) {
         Map<String, GroupAdmin.Listed> groups = new TreeMap<>();
         AdminSession.requireAll(GroupAdmin.listAll(session, groups));
-        return groups.values().stream()
-                .map(group -> summary(group).with("coordinator", group.coordinator()))
-                .toList();
+        return groups.values().stream().map(GroupSummary::of).toList();
     }
 
-    private static Row summary(GroupAdmin.Listed group) {
+    private static Row summary(GroupSummary group) {
         return new Row().with("group", group.id()).with("type", group.type()).with("state", group.state());
     }
 
@@ -55,21 +59,26 @@ public class GroupCommand extends ClientCommand {
             GroupAdmin.Listed listed = new GroupAdmin(session, id).require();
             GroupDescription group = GroupDescription.read(session, listed);
             Map<TopicPartition, Offsets.Range> ranges = Offsets.visibleRanges(session, group.partitionIds());
-            output().details(summary(listed)
-                    .with("totalLag", group.totalLag(ranges))
-                    .with(
-                            "partitions",
-                            group.partitions(ranges).stream()
-                                    .map(each -> output().isJson()
-                                            ? row(each).with("beyondEnd", each.beyondEnd())
-                                            : row(each))
-                                    .toList())
-                    .with(
-                            "members",
-                            group.members().stream().map(GroupCommand::row).toList()));
-            long unknown = group.partitionIds().stream()
-                    .filter(each -> group.countsLagIn(each) && !ranges.containsKey(each))
-                    .count();
+            List<GroupDescription.Partition> partitions = group.partitions(ranges);
+            List<GroupDescription.Partition> counted = partitions.stream()
+                    .filter(each -> group.countsLagIn(each.id()))
+                    .toList();
+            GroupSummary summary = GroupSummary.of(listed, group, ranges, counted, null);
+            List<GroupOffset> offsets =
+                    partitions.stream().map(each -> GroupOffset.of(each, null)).toList();
+            List<GroupMember> members =
+                    group.members().stream().map(GroupMember::of).toList();
+            output().details(
+                            new Row()
+                                    .with("group", summary)
+                                    .with("partitions", offsets)
+                                    .with("members", members),
+                            summary(summary)
+                                    .with("totalLag", group.totalLag(ranges))
+                                    .with("partitions", Row.of(offsets, GroupCommand::row))
+                                    .with("members", Row.of(members, GroupCommand::row)));
+            long unknown =
+                    counted.stream().filter(each -> each.endOffset() == null).count();
             if (unknown > 0) {
                 terminal.note("The total lag omits " + Output.count(unknown, "partition") + " without a leader.");
             }
@@ -81,16 +90,16 @@ public class GroupCommand extends ClientCommand {
         });
     }
 
-    private static Row row(GroupDescription.Partition partition) {
-        return row(partition.id())
+    private static Row row(GroupOffset partition) {
+        return row(partition.topic(), partition.partition())
                 .with("offset", partition.offset())
                 .with("endOffset", partition.endOffset())
                 .with("lag", partition.lag())
                 .with("members", partition.members());
     }
 
-    private static Row row(TopicPartition partition) {
-        return new Row().with("topic", partition.topic()).with("partition", partition.partition());
+    private static Row row(String topic, int partition) {
+        return new Row().with("topic", topic).with("partition", partition);
     }
 
     private static Row row(GroupMember member) {
@@ -99,7 +108,11 @@ public class GroupCommand extends ClientCommand {
                 .with("instanceId", member.instanceId())
                 .with("clientId", member.clientId())
                 .with("host", member.host())
-                .with("partitions", member.partitions().size());
+                .with(
+                        "partitions",
+                        member.assignment().stream()
+                                .mapToInt(topic -> topic.partitions().size())
+                                .sum());
     }
 
     @Command(description = "Show or change a group's settings. The group need not exist yet.")
@@ -114,7 +127,7 @@ public class GroupCommand extends ClientCommand {
             GroupAdmin.Listed listed = group.require();
             group.requireNoMembers(listed.type());
             List<Row> offsets = GroupDescription.read(session, listed).partitions(Map.of()).stream()
-                    .map(each -> row(each.id()).with("offset", each.offset()))
+                    .map(each -> row(each.id().topic(), each.id().partition()).with("offset", each.offset()))
                     .toList();
             if (!preview.proceeds(terminal, offsets, "Delete the group " + id + " with its offsets?")) {
                 return;
@@ -131,23 +144,25 @@ public class GroupCommand extends ClientCommand {
             @Mixin Confirmation confirmation) {
         return run(session -> {
             OffsetReset reset = new OffsetReset(session, id, options.request());
-            List<Row> changes = reset.changes().stream()
-                    .map(change -> row(change.partition())
-                            .with("oldOffset", change.oldOffset())
-                            .with("newOffset", change.newOffset()))
-                    .toList();
+            List<OffsetChange> changes = OffsetChange.list(reset);
             if (options.dryRun) {
                 terminal.note(Preview.NOTHING_CHANGED);
             } else {
                 reset.requireNoMembers();
                 confirmation.require(
                         terminal,
-                        changes,
+                        Row.of(changes, GroupCommand::row),
                         "Set " + Output.count(changes.size(), "offset") + " of the "
                                 + (reset.createsGroup() ? "new " : "") + "group " + id + "?");
                 reset.apply();
             }
-            output().table(changes, "There are no offsets.");
+            output().table(changes, GroupCommand::row, "There are no offsets.");
         });
+    }
+
+    private static Row row(OffsetChange change) {
+        return row(change.topic(), change.partition())
+                .with("oldOffset", change.oldOffset())
+                .with("newOffset", change.newOffset());
     }
 }

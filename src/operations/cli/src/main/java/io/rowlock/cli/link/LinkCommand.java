@@ -3,6 +3,7 @@ package io.rowlock.cli.link;
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import io.rowlock.admin.CommandException;
 import io.rowlock.admin.Links;
+import io.rowlock.admin.result.LinkStatus;
 import io.rowlock.cli.session.ClientCommand;
 import io.rowlock.cli.terminal.Output;
 import io.rowlock.cli.terminal.Preview;
@@ -93,9 +94,8 @@ public final class LinkCommand extends ClientCommand {
                 output().table(LinkRows.topicNames(Links.sealedTopics(session)), "There are no sealed topics.");
             } else {
                 output().table(
-                                Links.list(session).stream()
-                                        .map(LinkRows::overview)
-                                        .toList(),
+                                Links.list(session).stream().map(LinkStatus::of).toList(),
+                                LinkRows::overview,
                                 "There are no links.");
             }
         });
@@ -105,9 +105,7 @@ public final class LinkCommand extends ClientCommand {
     int status(
             @Parameters(paramLabel = "NAME", description = NAME) String name,
             @Option(names = "--partitions", description = "Also show each partition.") boolean partitions) {
-        boolean json = output().isJson();
-        return run(
-                session -> output().details(LinkRows.status(Links.describe(session, name), partitions || json, json)));
+        return run(session -> LinkRows.printStatus(Links.describe(session, name), partitions, output()));
     }
 
     @Command(description = {"Change a link.", "Each given option replaces all of its earlier values."})

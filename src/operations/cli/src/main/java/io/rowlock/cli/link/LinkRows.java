@@ -1,18 +1,22 @@
 package io.rowlock.cli.link;
 
 import io.rowlock.admin.Links;
+import io.rowlock.admin.result.LinkPartition;
+import io.rowlock.admin.result.LinkProblem;
+import io.rowlock.admin.result.LinkStatus;
+import io.rowlock.admin.result.LinkTopic;
+import io.rowlock.cli.terminal.Output;
 import io.rowlock.cli.terminal.Row;
-import io.rowlock.protocol.link.LinkSettingNames;
 import io.rowlock.protocol.message.AlterLinkResponse;
 import io.rowlock.protocol.message.DescribeLinksResponse.DescribedLink;
 import io.rowlock.protocol.message.DescribeLinksResponse.DescribedPartition;
-import io.rowlock.protocol.message.DescribeLinksResponse.DescribedSetting;
 import io.rowlock.protocol.message.DescribeLinksResponse.DescribedTopic;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -21,62 +25,68 @@ final class LinkRows {
 
     private LinkRows() {}
 
-    static Row overview(DescribedLink link) {
-        return summary(link)
-                .with("topics", link.topics().size())
-                .with("problems", link.problems().size());
+    static Row overview(LinkStatus link) {
+        return summary(link).with("topics", link.topics()).with("problems", link.problems());
     }
 
-    private static Row summary(DescribedLink link) {
+    private static Row summary(LinkStatus link) {
         return new Row()
                 .with("link", link.name())
                 .with("state", link.state())
-                .with("source", Links.setting(link, LinkSettingNames.SOURCE))
+                .with("source", link.source())
                 .with("lagRecords", link.lagRecords())
                 .with("lagSeconds", seconds(link.lagMs()));
     }
 
-    /** The problems come last, where a long output ends. */
-    static Row status(DescribedLink link, boolean withPartitions, boolean json) {
-        return summary(link)
-                .with("sourceClusterId", link.sourceClusterId())
-                .with("groups", link.groups())
-                .with("groupsReadAt", time(link.groupsReadAtMs()))
-                .with("settings", settings(link, json))
-                .with("topics", link.topics().stream().map(LinkRows::topic).toList())
-                .with("partitions", withPartitions ? partitions(link.topics(), LinkRows::addProgress) : List.of())
-                .with(
-                        "problems",
-                        link.problems().stream()
-                                .map(each -> new Row()
-                                        .with("subject", each.subject())
-                                        .with("problem", each.message()))
-                                .toList());
+    /** In the text, the problems come last, where a long output ends. */
+    static void printStatus(DescribedLink link, boolean withPartitions, Output output) {
+        LinkStatus status = LinkStatus.of(link);
+        List<LinkTopic> topics = link.topics().stream().map(LinkTopic::of).toList();
+        List<LinkProblem> problems = LinkProblem.list(link);
+        output.details(
+                new Row()
+                        .with("link", status)
+                        .with("topics", topics)
+                        .with(
+                                "partitions",
+                                link.topics().stream()
+                                        .flatMap(LinkPartition::of)
+                                        .toList())
+                        .with("problems", problems),
+                summary(status)
+                        .with("sourceClusterId", status.sourceClusterId())
+                        .with("groups", status.groups())
+                        .with("groupsReadAt", time(link.groupsReadAtMs()))
+                        .with("settings", settings(status))
+                        .with("topics", Row.of(topics, LinkRows::topic))
+                        .with(
+                                "partitions",
+                                withPartitions ? partitions(link.topics(), LinkRows::addProgress) : List.of())
+                        .with(
+                                "problems",
+                                Row.of(
+                                        problems,
+                                        each -> new Row()
+                                                .with("subject", each.subject())
+                                                .with("problem", each.message()))));
     }
 
     /** Returns a row for each line of a value, so each pattern has its own. */
-    private static List<Row> settings(DescribedLink link, boolean json) {
-        List<Row> rows = new ArrayList<>();
-        for (DescribedSetting setting : link.settings()) {
-            String value = setting.value();
-            if (value == null) {
-                rows.add(new Row().with("setting", setting.name()).with("value", json ? null : "(hidden)"));
-            } else {
-                value.lines()
-                        .forEach(line -> rows.add(
-                                new Row().with("setting", setting.name()).with("value", line)));
-            }
-        }
-        return rows;
+    private static List<Row> settings(LinkStatus link) {
+        return link.settings().stream()
+                .flatMap(setting -> Objects.requireNonNullElse(setting.value(), "(hidden)")
+                        .lines()
+                        .map(line -> new Row().with("setting", setting.name()).with("value", line)))
+                .toList();
     }
 
-    static Row topic(DescribedTopic topic) {
+    static Row topic(LinkTopic topic) {
         return new Row()
                 .with("topic", topic.name())
                 .with("state", topic.state())
-                .with("partitions", topic.partitions().size())
-                .with("lagRecords", Links.lagRecords(topic))
-                .with("lagSeconds", seconds(Links.lagMs(topic)));
+                .with("partitions", topic.partitions())
+                .with("lagRecords", topic.lagRecords())
+                .with("lagSeconds", seconds(topic.lagMs()));
     }
 
     /** Reports where copying ended in these topics. */

@@ -3,6 +3,7 @@ package io.rowlock.cli.link;
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import io.rowlock.admin.CommandException;
 import io.rowlock.admin.Units;
+import io.rowlock.admin.result.LinkTopic;
 import io.rowlock.cli.terminal.Preview;
 import io.rowlock.cli.terminal.Terminal;
 import io.rowlock.protocol.message.DescribeLinksResponse.DescribedLink;
@@ -59,7 +60,7 @@ final class PromotionOptions {
         List<DescribedTopic> selected = selectedIn(link);
         return preview.proceeds(
                 terminal,
-                selected.stream().map(LinkRows::topic).toList(),
+                selected.stream().map(LinkTopic::of).map(LinkRows::topic).toList(),
                 selected.isEmpty() ? "The link has no topics yet. " + question : question);
     }
 }

@@ -4,6 +4,7 @@ import io.quarkus.runtime.annotations.RegisterForReflection;
 import io.rowlock.admin.AclBinding;
 import io.rowlock.admin.Acls;
 import io.rowlock.admin.CommandException;
+import io.rowlock.admin.result.AclEntry;
 import io.rowlock.cli.session.ClientCommand;
 import io.rowlock.cli.terminal.Output;
 import io.rowlock.cli.terminal.Preview;
@@ -26,7 +27,7 @@ public final class AclCommand extends ClientCommand {
 
     @Command(description = "List the ACLs that match all given options.")
     int list(@Mixin AclOptions options) {
-        return run(session -> output().table(rows(Acls.find(session, options.filter())), NONE));
+        return run(session -> print(Acls.find(session, options.filter())));
     }
 
     @Command(description = "Create an ACL for each given resource and operation.")
@@ -34,7 +35,7 @@ public final class AclCommand extends ClientCommand {
         return run(session -> {
             List<AclBinding> acls = options.acls();
             Acls.create(session, acls);
-            output().table(rows(acls), NONE);
+            print(acls);
         });
     }
 
@@ -49,24 +50,33 @@ public final class AclCommand extends ClientCommand {
             if (acls.isEmpty()) {
                 throw CommandException.failed(NONE);
             }
-            if (!preview.proceeds(terminal, rows(acls), "Delete " + Output.count(acls.size(), "ACL") + "?")) {
+            if (!preview.proceeds(
+                    terminal,
+                    Row.of(entries(acls), AclCommand::columns),
+                    "Delete " + Output.count(acls.size(), "ACL") + "?")) {
                 return;
             }
             Acls.delete(session, acls);
-            output().table(rows(acls), NONE);
+            print(acls);
         });
     }
 
-    private static List<Row> rows(List<AclBinding> acls) {
-        return acls.stream()
-                .map(acl -> new Row()
-                        .with("principal", acl.principal())
-                        .with("permission", Acls.label(acl.permission()))
-                        .with("operation", Acls.label(acl.operation()))
-                        .with("resourceType", Acls.label(acl.resourceType()))
-                        .with("pattern", Acls.label(acl.patternType()))
-                        .with("name", acl.resourceName())
-                        .with("host", acl.host()))
-                .toList();
+    private void print(List<AclBinding> acls) {
+        output().table(entries(acls), AclCommand::columns, NONE);
+    }
+
+    private static List<AclEntry> entries(List<AclBinding> acls) {
+        return acls.stream().map(AclEntry::of).toList();
+    }
+
+    private static Row columns(AclEntry acl) {
+        return new Row()
+                .with("principal", acl.principal())
+                .with("permission", Acls.label(acl.permission()))
+                .with("operation", Acls.label(acl.operation()))
+                .with("resourceType", Acls.label(acl.resourceType()))
+                .with("pattern", Acls.label(acl.patternType()))
+                .with("name", acl.resourceName())
+                .with("host", acl.host());
     }
 }

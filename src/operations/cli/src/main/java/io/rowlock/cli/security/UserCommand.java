@@ -6,6 +6,7 @@ import io.quarkus.runtime.annotations.RegisterForReflection;
 import io.rowlock.admin.CommandException;
 import io.rowlock.admin.UserRights;
 import io.rowlock.admin.Users;
+import io.rowlock.admin.result.UserSummary;
 import io.rowlock.cli.session.ClientCommand;
 import io.rowlock.cli.terminal.Output;
 import io.rowlock.cli.terminal.Preview;
@@ -34,15 +35,8 @@ public final class UserCommand extends ClientCommand {
     @Command(description = "List the users that have a password.")
     int list() {
         return run(session -> output().table(
-                        Users.list(session).entrySet().stream()
-                                .map(user -> new Row()
-                                        .with("user", user.getKey())
-                                        .with(
-                                                "mechanisms",
-                                                user.getValue().stream()
-                                                        .map(ScramAlgorithm::mechanismName)
-                                                        .toList()))
-                                .toList(),
+                        UserSummary.list(session),
+                        user -> new Row().with("user", user.name()).with("mechanisms", user.mechanisms()),
                         "There are no users."));
     }
 

@@ -1,12 +1,15 @@
 package io.rowlock.cli.terminal;
 
+import io.rowlock.admin.result.Result;
 import java.util.Collection;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** A JSON object, or a row of a table. A value is null, a number, a boolean, a row, a collection, bytes of UTF-8, or anything else as its text. */
+/** A JSON object, or a row of a table. A value is null, a number, a boolean, a row, a {@link Result}, a collection, bytes of UTF-8, or anything else as its text. */
 public final class Row {
 
     private final Map<String, @Nullable Object> fields = new LinkedHashMap<>();
@@ -46,6 +49,8 @@ public final class Row {
                 json(field.getValue(), out);
             });
             out.accept("}");
+        } else if (value instanceof Result result) {
+            json(new Json(io.vertx.core.json.Json.encode(result)), out);
         } else if (value instanceof Json json) {
             TextPieces.forEach(json.text(), piece -> out.accept(Escapes.visible(piece)));
         } else if (value instanceof Collection<?> values) {
@@ -68,5 +73,10 @@ public final class Row {
             writer.accept(item);
             separator = ",";
         }
+    }
+
+    /** Returns the rows of a nested table. */
+    public static <T> List<Row> of(List<T> results, Function<T, Row> columns) {
+        return results.stream().map(columns).toList();
     }
 }

@@ -5,46 +5,25 @@ import io.rowlock.admin.CommandException;
 import io.rowlock.admin.Offsets;
 import io.rowlock.admin.TopicConsumers;
 import io.rowlock.admin.Topics;
+import io.rowlock.admin.result.TopicConsumer;
 import io.rowlock.cli.terminal.Output;
-import io.rowlock.cli.terminal.Row;
 import io.rowlock.cli.terminal.Terminal;
-import io.rowlock.protocol.message.DescribeConsumersResponse.DescribedConsumer;
-import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /** Shows the consumers of a topic. */
 final class ConsumerRows {
 
     private ConsumerRows() {}
 
-    static List<Row> of(AdminSession session, String topic, Terminal terminal) {
+    static List<TopicConsumer> of(AdminSession session, String topic, Terminal terminal) {
         TopicConsumers found = TopicConsumers.of(session, topic);
         if (found.warning() != null) {
             terminal.note(found.warning());
         }
-        return found.consumers().stream().map(ConsumerRows::row).toList();
-    }
-
-    private static Row row(DescribedConsumer consumer) {
-        return new Row()
-                .with("consumer", consumer.name())
-                .with("kind", consumer.kind())
-                .with("database", consumer.database().isEmpty() ? null : consumer.database())
-                .with("running", consumer.running())
-                .with("lag", consumer.lag() < 0 ? null : consumer.lag())
-                .with("lagSeconds", consumer.lagMs() < 0 ? null : consumer.lagMs() / 1_000)
-                .with("lastProgress", time(consumer.progressAtMs()))
-                .with("holdsRetention", consumer.named())
-                .with("overtakenAt", time(consumer.expiresAtMs()))
-                .with("lostRecords", consumer.lostRecords());
-    }
-
-    private static @Nullable String time(long millis) {
-        return millis < 0 ? null : Instant.ofEpochSecond(millis / 1_000).toString();
+        return found.consumers().stream().map(TopicConsumer::of).toList();
     }
 
     /** Says how many records the deletion of a topic removes, and who has not read them. */

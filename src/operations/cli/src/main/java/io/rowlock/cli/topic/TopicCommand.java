@@ -9,6 +9,12 @@ import io.rowlock.admin.Producers;
 import io.rowlock.admin.RecordDeletion;
 import io.rowlock.admin.TopicChanges;
 import io.rowlock.admin.Topics;
+import io.rowlock.admin.result.ConfigEntry;
+import io.rowlock.admin.result.DeletedTopic;
+import io.rowlock.admin.result.PartitionLogs;
+import io.rowlock.admin.result.PartitionStatus;
+import io.rowlock.admin.result.TopicConsumer;
+import io.rowlock.admin.result.TopicSummary;
 import io.rowlock.cli.records.KeyDeletion;
 import io.rowlock.cli.session.ClientCommand;
 import io.rowlock.cli.settings.SettingOptions;
@@ -16,9 +22,7 @@ import io.rowlock.cli.terminal.Confirmation;
 import io.rowlock.cli.terminal.Preview;
 import io.rowlock.cli.terminal.Row;
 import io.rowlock.cli.terminal.Terminal;
-import io.rowlock.client.TopicPartition;
 import io.rowlock.protocol.ErrorCode;
-import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -39,9 +43,6 @@ import picocli.CommandLine.Parameters;
         footer = "%n'topic produce' and 'topic consume' run 'produce' and 'consume'.")
 public final class TopicCommand extends ClientCommand {
 
-    private static final byte SET_ON_THE_TOPIC = 1;
-    private static final byte DEFAULT_VALUE = 5;
-
     public TopicCommand(Terminal terminal) {
         super(terminal);
     }
@@ -52,24 +53,16 @@ public final class TopicCommand extends ClientCommand {
                     boolean deleted) {
         if (deleted) {
             return run(session -> output().table(
-                            TopicRestoreOptions.deleted(session),
+                            DeletedTopic.list(session),
+                            TopicColumns::of,
                             "There are no deleted topics. Only a cluster with a bucket keeps them."));
         }
         return run(session -> output().table(
-                        Topics.all(session).entrySet().stream()
-                                .map(topic -> summary(topic.getKey(), topic.getValue()))
+                        Topics.all(session).values().stream()
+                                .map(partitions -> TopicSummary.of(partitions, PartitionLogs.UNREAD))
                                 .toList(),
+                        TopicColumns::of,
                         "There are no topics."));
-    }
-
-    private static Row summary(String topic, List<Topics.Partition> partitions) {
-        Topics.Summary summary = Topics.Summary.of(partitions);
-        return new Row()
-                .with("topic", topic)
-                .with("partitionCount", summary.partitions())
-                .with("replicationFactor", summary.replicationFactor())
-                .with("leaderless", summary.leaderless())
-                .with("underReplicated", summary.underReplicated());
     }
 
     @Command(description = "Show a topic's partitions, offsets, settings and consumers.")
@@ -79,37 +72,31 @@ public final class TopicCommand extends ClientCommand {
                     boolean all) {
         return run(session -> {
             List<Topics.Partition> partitions = Topics.of(session, topic);
-            Map<TopicPartition, Offsets.Range> ranges = Offsets.ranges(session, partitions, false);
-            List<Row> rows = partitions.stream()
-                    .map(each -> row(each, ranges.get(each.id())))
+            PartitionLogs logs = new PartitionLogs(Offsets.ranges(session, partitions, false), null);
+            TopicSummary summary = TopicSummary.of(partitions, logs);
+            List<PartitionStatus> statuses = partitions.stream()
+                    .map(each -> PartitionStatus.of(each, logs))
                     .toList();
-            output().details(summary(topic, partitions)
-                    .with("partitions", rows)
-                    .with("configs", configs(session, topic, all))
-                    .with("consumers", ConsumerRows.of(session, topic, terminal)));
+            List<ConfigEntry> configs = configs(session, topic, all);
+            List<TopicConsumer> consumers = ConsumerRows.of(session, topic, terminal);
+            output().details(
+                            new Row()
+                                    .with("topic", summary)
+                                    .with("partitions", statuses)
+                                    .with("configs", configs)
+                                    .with("consumers", consumers),
+                            TopicColumns.of(summary)
+                                    .with("partitions", Row.of(statuses, TopicColumns::of))
+                                    .with("configs", Row.of(configs, TopicColumns::of))
+                                    .with("consumers", Row.of(consumers, TopicColumns::of)));
         });
     }
 
-    private static Row row(Topics.Partition partition, Offsets.@Nullable Range range) {
-        return new Row()
-                .with("partition", partition.id().partition())
-                .with("leader", partition.leader())
-                .with("replicas", partition.replicas())
-                .with("isr", partition.isr())
-                .with("startOffset", range == null ? null : range.start())
-                .with("endOffset", range == null ? null : range.end());
-    }
-
     /** A user who may only read the topic still sees its partitions. */
-    private List<Row> configs(AdminSession session, String topic, boolean all) {
+    private List<ConfigEntry> configs(AdminSession session, String topic, boolean all) {
         try {
-            return Configs.ofTopic(session, topic).describe().stream()
-                    .filter(config -> all || config.configSource() == SET_ON_THE_TOPIC)
-                    .sorted(Comparator.comparing(config -> config.name()))
-                    .map(config -> new Row()
-                            .with("config", config.name())
-                            .with("value", config.value())
-                            .with("source", source(config.configSource())))
+            return ConfigEntry.list(Configs.ofTopic(session, topic)).stream()
+                    .filter(config -> all || config.source().equals("topic"))
                     .toList();
         } catch (CommandException e) {
             if (all || e.reason() != CommandException.Reason.DENIED) {
@@ -118,14 +105,6 @@ public final class TopicCommand extends ClientCommand {
             terminal.note(String.valueOf(e.getMessage()));
             return List.of();
         }
-    }
-
-    private static String source(byte code) {
-        return switch (code) {
-            case SET_ON_THE_TOPIC -> "topic";
-            case DEFAULT_VALUE -> "default";
-            default -> "broker";
-        };
     }
 
     @Command(description = "Show the size of each replica, and which offsets are on disk and in the bucket.")

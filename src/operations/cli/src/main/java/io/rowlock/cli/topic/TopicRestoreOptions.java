@@ -113,17 +113,4 @@ final class TopicRestoreOptions {
                         .with("bytes", each.bytes())));
         return rows;
     }
-
-    static List<Row> deleted(AdminSession session) {
-        return TopicRestores.list(session, false).topics().stream()
-                .map(each -> new Row()
-                        .with("topic", each.name())
-                        .with("id", Topics.idText(each.topicId()))
-                        .with("deletedAt", Instant.ofEpochMilli(each.deletedAtMs()))
-                        .with("expiresAt", Instant.ofEpochMilli(each.expiresAtMs()))
-                        .with("partitionCount", each.partitions())
-                        .with("bytes", each.bytes())
-                        .with("complete", each.complete()))
-                .toList();
-    }
 }

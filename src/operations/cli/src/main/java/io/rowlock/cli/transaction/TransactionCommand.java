@@ -6,12 +6,13 @@ import io.rowlock.admin.Producers;
 import io.rowlock.admin.Topics;
 import io.rowlock.admin.Transactions;
 import io.rowlock.admin.Transactions.Transaction;
+import io.rowlock.admin.result.OpenTransaction;
+import io.rowlock.admin.result.TopicPartitions;
 import io.rowlock.cli.session.ClientCommand;
 import io.rowlock.cli.terminal.Preview;
 import io.rowlock.cli.terminal.Row;
 import io.rowlock.cli.terminal.Terminal;
 import io.rowlock.cli.topic.PartitionDetails;
-import io.rowlock.client.TopicPartition;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -41,29 +42,29 @@ public final class TransactionCommand extends ClientCommand {
                     boolean all) {
         return run(session -> output().table(
                         Transactions.list(session, all).stream()
+                                .map(OpenTransaction::of)
                                 .filter(each -> topic == null || topics(each).contains(topic))
-                                .map(TransactionCommand::overview)
                                 .toList(),
+                        TransactionCommand::overview,
                         all ? "There are no transactional ids." : "There are no open transactions."));
     }
 
-    private static List<String> topics(Transaction transaction) {
-        return transaction.partitions().stream()
-                .map(TopicPartition::topic)
-                .distinct()
+    private static List<String> topics(OpenTransaction transaction) {
+        return transaction.topics().stream()
+                .map(TopicPartitions::topic)
                 .sorted()
                 .toList();
     }
 
-    private static Row overview(Transaction transaction) {
+    private static Row overview(OpenTransaction transaction) {
         return summary(transaction).with("topics", topics(transaction));
     }
 
-    private static Row summary(Transaction transaction) {
+    private static Row summary(OpenTransaction transaction) {
         return new Row()
-                .with("transactionalId", transaction.id())
+                .with("transactionalId", transaction.transactionalId())
                 .with("state", transaction.state())
-                .with("ageMs", transaction.isOpen() ? transaction.ageMs() : null)
+                .with("ageMs", Transactions.isOpen(transaction.state()) ? transaction.ageMs() : null)
                 .with("timeoutMs", transaction.timeoutMs())
                 .with("coordinator", transaction.coordinator());
     }
@@ -72,18 +73,25 @@ public final class TransactionCommand extends ClientCommand {
     int describe(@Parameters(paramLabel = "ID", description = "The transactional id.") String id) {
         return run(session -> {
             Transaction transaction = Transactions.describe(session, id);
-            output().details(summary(transaction)
-                    .with("startTime", transaction.isOpen() ? Instant.ofEpochMilli(transaction.startTimeMs()) : null)
-                    .with("producerId", transaction.producerId())
-                    .with("producerEpoch", transaction.producerEpoch())
-                    .with(
-                            "partitions",
-                            transaction.partitions().stream()
-                                    .sorted(Topics.ORDER)
-                                    .map(each -> new Row()
-                                            .with("topic", each.topic())
-                                            .with("partition", each.partition()))
-                                    .toList()));
+            OpenTransaction result = OpenTransaction.of(transaction);
+            output().details(
+                            result,
+                            summary(result)
+                                    .with(
+                                            "startTime",
+                                            transaction.isOpen()
+                                                    ? Instant.ofEpochMilli(transaction.startTimeMs())
+                                                    : null)
+                                    .with("producerId", transaction.producerId())
+                                    .with("producerEpoch", transaction.producerEpoch())
+                                    .with(
+                                            "partitions",
+                                            transaction.partitions().stream()
+                                                    .sorted(Topics.ORDER)
+                                                    .map(each -> new Row()
+                                                            .with("topic", each.topic())
+                                                            .with("partition", each.partition()))
+                                                    .toList()));
         });
     }
 
@@ -97,7 +105,7 @@ public final class TransactionCommand extends ClientCommand {
             }
             if (!preview.proceeds(
                     terminal,
-                    List.of(overview(transaction)),
+                    List.of(overview(OpenTransaction.of(transaction))),
                     "Discard the records of this transaction, and fence its producer?")) {
                 return;
             }

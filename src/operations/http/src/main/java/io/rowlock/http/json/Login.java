@@ -1,5 +1,7 @@
 package io.rowlock.http.json;
 
+import io.rowlock.admin.json.Input;
+
 /** The body of the console's login. */
 public record Login(
         @Input(required = true) String username,

@@ -1,5 +1,6 @@
 package io.rowlock.http.json;
 
+import io.rowlock.admin.json.Schema;
 import org.jspecify.annotations.Nullable;
 
 /** The user of a request, as the console's login sees it. */

@@ -3,12 +3,12 @@ package io.rowlock.http.api;
 import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_NULL;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.rowlock.admin.json.Schema;
 import io.rowlock.http.api.records.SkippedRecord;
 import io.rowlock.http.api.request.Operation;
 import io.rowlock.http.api.request.Operation.Response;
 import io.rowlock.http.api.request.Parameter;
 import io.rowlock.http.json.Login;
-import io.rowlock.http.json.Schema;
 import io.rowlock.http.json.SessionStatus;
 import io.vertx.core.http.HttpMethod;
 import java.util.ArrayList;

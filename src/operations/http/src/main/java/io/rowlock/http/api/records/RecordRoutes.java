@@ -1,13 +1,13 @@
 package io.rowlock.http.api.records;
 
+import io.rowlock.admin.json.Input;
+import io.rowlock.admin.json.Schema;
 import io.rowlock.http.api.request.Call;
 import io.rowlock.http.api.request.EventStreams;
 import io.rowlock.http.api.request.OperationGroup;
 import io.rowlock.http.api.request.Parameter;
 import io.rowlock.http.api.request.Problems;
 import io.rowlock.http.api.request.Routes;
-import io.rowlock.http.json.Input;
-import io.rowlock.http.json.Schema;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

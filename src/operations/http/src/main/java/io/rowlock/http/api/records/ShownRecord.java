@@ -3,8 +3,8 @@ package io.rowlock.http.api.records;
 import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_NULL;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import io.rowlock.http.json.Int64;
-import io.rowlock.http.json.Schema;
+import io.rowlock.admin.json.Int64;
+import io.rowlock.admin.json.Schema;
 import io.rowlock.http.json.ShownBytes;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,6 @@
 package io.rowlock.http.api.records;
 
-import io.rowlock.http.json.Int64;
+import io.rowlock.admin.json.Int64;
 
 /** A dead letter that a redrive has not sent. */
 public record SkippedRecord(int partition, @Int64 long offset, String reason) {}

@@ -1,6 +1,6 @@
 package io.rowlock.http.api.request;
 
-import io.rowlock.http.json.Schema;
+import io.rowlock.admin.json.Schema;
 import java.util.List;
 
 /** A page of a list to which each node contributes. */

@@ -1,12 +1,11 @@
 package io.rowlock.http.api.resources;
 
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.databind.JsonSerializer;
-import com.fasterxml.jackson.databind.SerializerProvider;
-import com.fasterxml.jackson.databind.annotation.JsonSerialize;
 import io.rowlock.admin.AclBinding;
 import io.rowlock.admin.Acls;
 import io.rowlock.admin.AdminErrors;
+import io.rowlock.admin.json.Input;
+import io.rowlock.admin.json.Schema;
+import io.rowlock.admin.result.AclEntry;
 import io.rowlock.broker.security.acl.Acl;
 import io.rowlock.http.api.request.Call;
 import io.rowlock.http.api.request.OperationGroup;
@@ -14,14 +13,8 @@ import io.rowlock.http.api.request.Page;
 import io.rowlock.http.api.request.Parameter;
 import io.rowlock.http.api.request.Parameters;
 import io.rowlock.http.api.request.Routes;
-import io.rowlock.http.json.Input;
-import io.rowlock.http.json.Schema;
 import io.rowlock.protocol.ErrorCode;
-import io.rowlock.protocol.acl.AclOperation;
-import io.rowlock.protocol.acl.PatternType;
-import io.rowlock.protocol.acl.Permission;
 import io.rowlock.protocol.acl.ResourceType;
-import java.io.IOException;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -33,43 +26,11 @@ public final class AclRoutes {
     private static final Parameter<ResourceType> RESOURCE_TYPE =
             Parameter.of("resourceType", ResourceType.class, "Only the ACLs for this type.");
 
-    @Schema(name = "Acl", value = "Responses have every field.")
-    record AclEntry(
-            @Schema("Such as User:alice or User:*.") @Input(required = true, notEmpty = true)
-            String principal,
-
-            @Input(required = true) @JsonSerialize(using = LabelSerializer.class)
-            ResourceType resourceType,
-
-            @Schema("A name, a prefix, or * for all. The cluster is named kafka-cluster.")
-            @Input(required = true, notEmpty = true)
-            String resourceName,
-
-            @Input(defaultValue = "literal") @JsonSerialize(using = LabelSerializer.class)
-            PatternType patternType,
-
-            @Input(required = true) @JsonSerialize(using = LabelSerializer.class)
-            AclOperation operation,
-
-            @Input(defaultValue = "allow") @JsonSerialize(using = LabelSerializer.class)
-            Permission permission,
-
-            @Input(defaultValue = Acl.WILDCARD) String host) {}
-
     @Schema(name = "Acls")
     record AclEntries(@Input(required = true) List<AclEntry> acls) {}
 
     @Schema(name = "Deleted")
     record DeletedCount(int deleted) {}
-
-    /** Writes a constant as requests name it: in lower case with hyphens. */
-    static final class LabelSerializer extends JsonSerializer<Enum<?>> {
-
-        @Override
-        public void serialize(Enum<?> constant, JsonGenerator out, SerializerProvider provider) throws IOException {
-            out.writeString(Acls.label(constant));
-        }
-    }
 
     private AclRoutes() {}
 
@@ -102,16 +63,7 @@ public final class AclRoutes {
                 acl -> (filter.test(acl.principal()) || filter.test(acl.resourceName()))
                         && (principal == null || principal.equals(acl.principal()))
                         && (type == null || type == acl.resourceType()));
-        return call.parameters()
-                .page(acls)
-                .map(acl -> new AclEntry(
-                        acl.principal(),
-                        acl.resourceType(),
-                        acl.resourceName(),
-                        acl.patternType(),
-                        acl.operation(),
-                        acl.permission(),
-                        acl.host()));
+        return call.parameters().page(acls).map(AclEntry::of);
     }
 
     private static List<AclBinding> bindings(AclEntries body) {

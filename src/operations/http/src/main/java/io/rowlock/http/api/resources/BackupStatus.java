@@ -1,8 +1,8 @@
 package io.rowlock.http.api.resources;
 
+import io.rowlock.admin.json.Schema;
 import io.rowlock.broker.cluster.backup.BackupState;
 import io.rowlock.broker.metrics.BrokerMetrics;
-import io.rowlock.http.json.Schema;
 import org.jspecify.annotations.Nullable;
 
 @Schema(name = "Backup")

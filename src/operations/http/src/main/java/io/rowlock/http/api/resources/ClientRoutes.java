@@ -1,5 +1,6 @@
 package io.rowlock.http.api.resources;
 
+import io.rowlock.admin.json.Schema;
 import io.rowlock.broker.stats.NodeStats;
 import io.rowlock.http.HttpProblem;
 import io.rowlock.http.api.request.Call;
@@ -8,7 +9,6 @@ import io.rowlock.http.api.request.Page;
 import io.rowlock.http.api.request.Parameters;
 import io.rowlock.http.api.request.PartialPage;
 import io.rowlock.http.api.request.Routes;
-import io.rowlock.http.json.Schema;
 import io.rowlock.protocol.message.NodeStatsResponse.StatsClient;
 import io.rowlock.protocol.message.NodeStatsResponse.StatsSeries;
 import java.util.ArrayList;

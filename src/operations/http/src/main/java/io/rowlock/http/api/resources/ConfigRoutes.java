@@ -3,6 +3,9 @@ package io.rowlock.http.api.resources;
 import io.rowlock.admin.AdminErrors;
 import io.rowlock.admin.Configs;
 import io.rowlock.admin.DeletionPreview;
+import io.rowlock.admin.json.Input;
+import io.rowlock.admin.json.Schema;
+import io.rowlock.admin.result.ConfigEntry;
 import io.rowlock.http.api.request.Call;
 import io.rowlock.http.api.request.OperationBuilder;
 import io.rowlock.http.api.request.OperationGroup;
@@ -10,13 +13,9 @@ import io.rowlock.http.api.request.Page;
 import io.rowlock.http.api.request.Parameter;
 import io.rowlock.http.api.request.Parameters;
 import io.rowlock.http.api.request.Routes;
-import io.rowlock.http.json.Input;
-import io.rowlock.http.json.Schema;
 import io.rowlock.protocol.ErrorCode;
-import io.rowlock.protocol.message.DescribeConfigsResponse.DescribeConfigsResourceResult;
 import io.rowlock.protocol.message.IncrementalAlterConfigsRequest.AlterableConfig;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -26,47 +25,7 @@ import org.jspecify.annotations.Nullable;
 /** The settings of topics, groups, nodes and the cluster. */
 public final class ConfigRoutes {
 
-    /** By the code of Kafka's ConfigType. */
-    private static final List<String> TYPES =
-            List.of("unknown", "boolean", "string", "int", "short", "long", "double", "list", "class", "password");
-
-    /** By the code of Kafka's ConfigSource. */
-    private static final Map<Integer, String> SOURCES =
-            Map.of(1, "topic", 2, "node", 3, "cluster", 4, "static", 8, "group");
-
     private static final Parameter<Integer> NODE = Parameter.integer("node", 0, Integer.MAX_VALUE, "");
-
-    @Schema(name = "Config")
-    record ConfigEntry(
-            String name,
-
-            @Schema("Null if the setting is unset or sensitive.") @Nullable
-            String value,
-
-            @Schema(
-                    value = "The place that sets the value. static is the node's own configuration.",
-                    oneOf = {"topic", "group", "node", "cluster", "static", "default"})
-            String source,
-
-            boolean readOnly,
-            boolean sensitive,
-
-            @Schema(
-                    oneOf = {
-                        "unknown",
-                        "boolean",
-                        "string",
-                        "int",
-                        "short",
-                        "long",
-                        "double",
-                        "list",
-                        "class",
-                        "password"
-                    })
-            String type,
-
-            @Nullable String documentation) {}
 
     record ConfigChanges(
             @Schema("Null removes a value, so that the default applies.") @Input(required = true, nullValues = true)
@@ -157,18 +116,9 @@ public final class ConfigRoutes {
     private static Page<ConfigEntry> list(Call call, Configs configs) {
         Predicate<String> filter = call.parameters().filter();
         return call.parameters()
-                .page(configs.describe().stream()
+                .page(ConfigEntry.list(configs).stream()
                         .filter(config -> filter.test(config.name()))
-                        .sorted(Comparator.comparing(DescribeConfigsResourceResult::name))
-                        .toList())
-                .map(config -> new ConfigEntry(
-                        config.name(),
-                        config.value(),
-                        SOURCES.getOrDefault((int) config.configSource(), "default"),
-                        config.readOnly(),
-                        config.isSensitive(),
-                        TYPES.get(config.configType()),
-                        config.documentation()));
+                        .toList());
     }
 
     private static List<AlterableConfig> changes(ConfigChanges body) {

@@ -1,6 +1,6 @@
 package io.rowlock.http.api.resources;
 
-import io.rowlock.http.json.Schema;
+import io.rowlock.admin.json.Schema;
 
 /** The name of a resource that a request has created. */
 @Schema(name = "Name")

@@ -1,31 +1,20 @@
 package io.rowlock.http.api.resources;
 
 import io.rowlock.admin.TopicRestores;
-import io.rowlock.admin.Topics;
+import io.rowlock.admin.json.Input;
+import io.rowlock.admin.json.Schema;
+import io.rowlock.admin.result.DeletedTopic;
 import io.rowlock.http.api.request.Call;
 import io.rowlock.http.api.request.OperationGroup;
 import io.rowlock.http.api.request.Page;
 import io.rowlock.http.api.request.Parameters;
 import io.rowlock.http.api.request.Routes;
-import io.rowlock.http.json.Input;
-import io.rowlock.http.json.Schema;
 import java.util.Objects;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** {@code /deleted-topics} and {@code /topic-restores}. */
 public final class DeletedTopicRoutes {
-    record DeletedTopic(
-            String name,
-            String id,
-            long deletedAtMs,
-            long expiresAtMs,
-            int partitions,
-            long sizeBytes,
-
-            @Schema("Whether the bucket has all its records.")
-            boolean complete) {}
-
     record TopicRestore(
             String name,
             boolean failed,
@@ -77,16 +66,8 @@ public final class DeletedTopicRoutes {
     private static Page<DeletedTopic> list(Call call) {
         Predicate<String> wanted = call.parameters().filter();
         return call.parameters()
-                .page(TopicRestores.list(call.session(), false).topics().stream()
+                .page(DeletedTopic.list(call.session()).stream()
                         .filter(each -> wanted.test(each.name()))
-                        .map(each -> new DeletedTopic(
-                                each.name(),
-                                Topics.idText(each.topicId()),
-                                each.deletedAtMs(),
-                                each.expiresAtMs(),
-                                each.partitions(),
-                                each.bytes(),
-                                each.complete()))
                         .toList());
     }
 

@@ -3,6 +3,8 @@ package io.rowlock.http.api.resources;
 import io.rowlock.admin.GroupAdmin;
 import io.rowlock.admin.GroupDescription;
 import io.rowlock.admin.Offsets;
+import io.rowlock.admin.result.GroupOffset;
+import io.rowlock.admin.result.GroupSummary;
 import io.rowlock.client.TopicPartition;
 import io.rowlock.http.api.records.RecordAges;
 import io.rowlock.http.api.request.Call;
@@ -11,8 +13,6 @@ import io.rowlock.http.api.request.Page;
 import io.rowlock.http.api.request.Parameter;
 import io.rowlock.http.api.request.PartialPage;
 import io.rowlock.http.api.request.Sorting;
-import io.rowlock.http.api.resources.GroupRoutes.GroupOffset;
-import io.rowlock.http.api.resources.GroupRoutes.GroupSummary;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -125,25 +125,17 @@ final class GroupLags {
     private GroupSummary summary(GroupAdmin.Listed listed, Map<TopicPartition, Offsets.Range> ranges, RecordAges ages) {
         GroupDescription group = details.get(listed);
         if (group == null) {
-            return new GroupSummary(
-                    listed.id(), listed.type(), listed.state(), listed.coordinator(), null, null, null, null, null);
+            return GroupSummary.of(listed);
         }
         List<GroupDescription.Partition> counted = group.partitions(ranges).stream()
                 .filter(each -> group.countsLagIn(each.id()) && isSelected(each.id()))
                 .toList();
         Map<TopicPartition, Long> times = timeLag ? ages.of(counted) : Map.of();
-        return new GroupSummary(
-                listed.id(),
-                listed.type(),
-                listed.state(),
-                listed.coordinator(),
-                group.members().size(),
-                group.partitionIds().stream()
-                        .map(TopicPartition::topic)
-                        .distinct()
-                        .toList(),
-                counted.stream().allMatch(each -> each.endOffset() != null) ? group.totalLag(ranges) : null,
-                group.beyondEnd(ranges).size(),
+        return GroupSummary.of(
+                listed,
+                group,
+                ranges,
+                counted,
                 timeLag && times.size() == counted.size()
                         ? times.values().stream().reduce(0L, Math::max)
                         : null);
@@ -161,15 +153,7 @@ final class GroupLags {
                         .toList();
         Map<TopicPartition, Long> times = timeLag ? new RecordAges(call).of(partitions) : Map.of();
         return partitions.stream()
-                .map(each -> new GroupOffset(
-                        each.id().topic(),
-                        each.id().partition(),
-                        each.offset(),
-                        each.endOffset(),
-                        each.lag(),
-                        each.beyondEnd(),
-                        each.members(),
-                        times.get(each.id())))
+                .map(each -> GroupOffset.of(each, times.get(each.id())))
                 .toList();
     }
 }

@@ -1,21 +1,20 @@
 package io.rowlock.http.api.resources;
 
-import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_NULL;
-
-import com.fasterxml.jackson.annotation.JsonInclude;
 import io.rowlock.admin.GroupAdmin;
 import io.rowlock.admin.OffsetReset;
 import io.rowlock.admin.Position;
-import io.rowlock.admin.Topics;
+import io.rowlock.admin.json.Input;
+import io.rowlock.admin.json.Schema;
+import io.rowlock.admin.result.GroupMember;
+import io.rowlock.admin.result.GroupOffset;
+import io.rowlock.admin.result.GroupSummary;
+import io.rowlock.admin.result.OffsetChange;
 import io.rowlock.http.api.request.Call;
 import io.rowlock.http.api.request.OperationGroup;
 import io.rowlock.http.api.request.Page;
 import io.rowlock.http.api.request.Parameters;
 import io.rowlock.http.api.request.Problems;
 import io.rowlock.http.api.request.Routes;
-import io.rowlock.http.json.Input;
-import io.rowlock.http.json.Int64;
-import io.rowlock.http.json.Schema;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -23,61 +22,6 @@ import org.jspecify.annotations.Nullable;
 
 /** {@code /groups}, without settings. */
 public final class GroupRoutes {
-
-    @Schema(name = "Group")
-    record GroupSummary(
-            String id,
-
-            @Schema(
-                    name = "GroupType",
-                    oneOf = {GroupAdmin.CLASSIC, GroupAdmin.CONSUMER, GroupAdmin.SHARE, GroupAdmin.STREAMS})
-            String type,
-
-            @Schema("Kafka's name, such as Stable or Empty.")
-            String state,
-
-            int coordinator,
-            @Nullable Integer members,
-
-            @Schema("The topics with an offset or an assignment.") @Nullable
-            List<String> topics,
-
-            @Schema("The sum over all partitions of its topics. Null if an end offset is unknown.") @Nullable
-            Long lag,
-
-            @Schema("The number of partitions in which the offset is known to be beyond the end offset.") @Nullable
-            Integer partitionsBeyondEnd,
-
-            @Schema("The highest lagMs of all partitions of its topics. Absent if one is unknown.")
-            @JsonInclude(NON_NULL)
-            @Nullable
-            Long lagMs) {}
-
-    @Schema(name = "Member")
-    record GroupMember(
-            String id, @Nullable String instanceId, String clientId, String host, List<TopicPartitions> assignment) {}
-
-    record GroupOffset(
-            String topic,
-            int partition,
-
-            @Schema("The committed offset, or a share group's start offset.") @Int64 @Nullable
-            Long offset,
-
-            @Int64 @Nullable Long endOffset,
-            @Nullable Long lag,
-
-            @Schema(
-                    "Whether the offset is beyond the end offset. The group may then skip records, although its lag is 0.")
-            boolean beyondEnd,
-
-            @Schema("The ids of the members that are assigned the partition.")
-            List<String> members,
-
-            @Schema("The age of the record at the offset, or 0 without lag. Needs timeLag, and Read on the topic.")
-            @JsonInclude(NON_NULL)
-            @Nullable
-            Long lagMs) {}
 
     @Schema(name = "OffsetReset", value = "Needs either to or shiftBy.")
     record ResetRequest(
@@ -96,12 +40,6 @@ public final class GroupRoutes {
             boolean dryRun) {}
 
     record OffsetChanges(boolean applied, List<OffsetChange> items) {}
-
-    record OffsetChange(
-            String topic,
-            int partition,
-            @Int64 @Nullable Long oldOffset,
-            @Int64 long newOffset) {}
 
     private GroupRoutes() {}
 
@@ -149,12 +87,7 @@ public final class GroupRoutes {
                 .page(group.members(group.require().type()).stream()
                         .sorted(Comparator.comparing(member -> member.id()))
                         .toList())
-                .map(member -> new GroupMember(
-                        member.id(),
-                        member.instanceId(),
-                        member.clientId(),
-                        member.host(),
-                        Topics.byTopic(member.partitions(), TopicPartitions::sorted)));
+                .map(GroupMember::of);
     }
 
     private static OffsetChanges reset(Call call, ResetRequest body) {
@@ -174,10 +107,6 @@ public final class GroupRoutes {
             reset.requireNoMembers();
             reset.apply();
         }
-        List<OffsetChange> changes = reset.changes().stream()
-                .map(each -> new OffsetChange(
-                        each.partition().topic(), each.partition().partition(), each.oldOffset(), each.newOffset()))
-                .toList();
-        return new OffsetChanges(!body.dryRun(), changes);
+        return new OffsetChanges(!body.dryRun(), OffsetChange.list(reset));
     }
 }

@@ -3,13 +3,13 @@ package io.rowlock.http.api.resources;
 import static io.rowlock.http.api.resources.OutboxQueries.visibleRows;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.rowlock.admin.json.Int64;
+import io.rowlock.admin.json.Schema;
 import io.rowlock.http.HttpProblem;
 import io.rowlock.http.api.request.Call;
 import io.rowlock.http.api.request.Page;
 import io.rowlock.http.api.request.Parameter;
 import io.rowlock.http.api.resources.OutboxQueries.RowContent;
-import io.rowlock.http.json.Int64;
-import io.rowlock.http.json.Schema;
 import io.rowlock.protocol.acl.AclOperation;
 import java.sql.Connection;
 import java.sql.PreparedStatement;

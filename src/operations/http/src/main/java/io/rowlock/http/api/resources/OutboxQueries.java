@@ -2,11 +2,11 @@ package io.rowlock.http.api.resources;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.rowlock.admin.CommandException;
+import io.rowlock.admin.json.Int64;
+import io.rowlock.admin.json.Schema;
 import io.rowlock.http.HttpProblem;
 import io.rowlock.http.api.request.Call;
 import io.rowlock.http.api.request.Page;
-import io.rowlock.http.json.Int64;
-import io.rowlock.http.json.Schema;
 import io.rowlock.http.json.ShownBytes;
 import io.rowlock.protocol.acl.AclOperation;
 import java.sql.Connection;

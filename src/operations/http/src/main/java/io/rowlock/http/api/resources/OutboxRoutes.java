@@ -1,5 +1,6 @@
 package io.rowlock.http.api.resources;
 
+import io.rowlock.admin.json.Schema;
 import io.rowlock.broker.metrics.BrokerMetrics;
 import io.rowlock.broker.metrics.Metric;
 import io.rowlock.broker.stats.NodeStats;
@@ -9,7 +10,6 @@ import io.rowlock.http.api.request.Parameter;
 import io.rowlock.http.api.request.Parameters;
 import io.rowlock.http.api.request.PartialPage;
 import io.rowlock.http.api.request.Routes;
-import io.rowlock.http.json.Schema;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

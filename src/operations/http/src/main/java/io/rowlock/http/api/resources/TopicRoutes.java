@@ -1,6 +1,5 @@
 package io.rowlock.http.api.resources;
 
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.rowlock.admin.AdminSession;
 import io.rowlock.admin.FactorChange;
 import io.rowlock.admin.LogSizes;
@@ -8,6 +7,11 @@ import io.rowlock.admin.Offsets;
 import io.rowlock.admin.RecordDeletion;
 import io.rowlock.admin.TopicChanges;
 import io.rowlock.admin.Topics;
+import io.rowlock.admin.json.Input;
+import io.rowlock.admin.json.Schema;
+import io.rowlock.admin.result.PartitionLogs;
+import io.rowlock.admin.result.PartitionStatus;
+import io.rowlock.admin.result.TopicSummary;
 import io.rowlock.client.TopicPartition;
 import io.rowlock.http.api.request.Call;
 import io.rowlock.http.api.request.OperationGroup;
@@ -15,9 +19,6 @@ import io.rowlock.http.api.request.Page;
 import io.rowlock.http.api.request.Parameters;
 import io.rowlock.http.api.request.Routes;
 import io.rowlock.http.api.request.Sorting;
-import io.rowlock.http.json.Input;
-import io.rowlock.http.json.Int64;
-import io.rowlock.http.json.Schema;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -30,22 +31,6 @@ public final class TopicRoutes {
 
     private static final int CLUSTER_DEFAULT = -1;
 
-    @Schema(name = "Topic")
-    record TopicSummary(
-            String name,
-            String id,
-            int partitions,
-            int replicationFactor,
-            long underReplicatedPartitions,
-            long offlinePartitions,
-
-            @Schema("End offsets minus start offsets. This includes transaction markers and compacted records.")
-            @Nullable
-            Long records,
-
-            @Schema("The size of one copy. Needs Describe on the cluster.") @Nullable
-            Long sizeBytes) {}
-
     record NewTopic(
             @Input(required = true, notEmpty = true) String name,
 
@@ -56,15 +41,6 @@ public final class TopicRoutes {
             Integer replicationFactor,
 
             @Input Map<String, String> configs) {}
-
-    @Schema(name = "Partition")
-    record PartitionStatus(
-            @JsonUnwrapped PartitionPlacement placement,
-            @Int64 @Nullable Long startOffset,
-            @Int64 @Nullable Long endOffset,
-
-            @Schema("The size on the leader. Needs Describe on the cluster.") @Nullable
-            Long sizeBytes) {}
 
     record PartitionCount(
             @Schema("The new total.") @Input(required = true, min = 1)
@@ -138,29 +114,14 @@ public final class TopicRoutes {
                 .returnsNothing("The records are deleted.", TopicRoutes::purge);
     }
 
-    /** The offsets and sizes of some partitions, as far as their leaders respond. */
-    private record Logs(Map<TopicPartition, Offsets.Range> ranges, LogSizes sizes) {
-
-        static Logs read(Call call, List<Topics.Partition> partitions) {
-            LogSizes sizes = new LogSizes(call.bestEffort());
-            if (call.mayDescribeCluster()) {
-                sizes.update(
-                        Topics.byLeader(partitions).keySet(),
-                        partitions.stream().map(Topics.Partition::id).toList());
-            }
-            return new Logs(Offsets.ranges(call.bestEffort(), partitions, false), sizes);
+    private static PartitionLogs readLogs(Call call, List<Topics.Partition> partitions) {
+        LogSizes sizes = new LogSizes(call.bestEffort());
+        if (call.mayDescribeCluster()) {
+            sizes.update(
+                    Topics.byLeader(partitions).keySet(),
+                    partitions.stream().map(Topics.Partition::id).toList());
         }
-
-        @Nullable
-        Long records(Topics.Partition partition) {
-            Offsets.Range range = ranges.get(partition.id());
-            return range == null ? null : range.end() - range.start();
-        }
-
-        @Nullable
-        Long size(Topics.Partition partition) {
-            return partition.leader() == null ? null : sizes.of(partition.id()).get(partition.leader());
-        }
+        return new PartitionLogs(Offsets.ranges(call.bestEffort(), partitions, false), sizes);
     }
 
     private static ReplicationProgress setFactor(Call call, ReplicationFactor body) {
@@ -190,57 +151,26 @@ public final class TopicRoutes {
         Map<String, List<Topics.Partition>> topics = Topics.all(call.session());
         topics.keySet().removeIf(call.parameters().filter().negate());
         return TOPIC_ORDERS.page(call.parameters(), topics.values(), some -> {
-            Logs logs = Logs.read(call, some.stream().flatMap(List::stream).toList());
-            return some.stream().map(partitions -> summary(partitions, logs)).toList();
+            PartitionLogs logs =
+                    readLogs(call, some.stream().flatMap(List::stream).toList());
+            return some.stream()
+                    .map(partitions -> TopicSummary.of(partitions, logs))
+                    .toList();
         });
     }
 
     private static TopicSummary describe(Call call) {
         List<Topics.Partition> partitions = Topics.of(call.session(), call.name("topic"));
-        return summary(partitions, Logs.read(call, partitions));
-    }
-
-    private static TopicSummary summary(List<Topics.Partition> partitions, Logs logs) {
-        Topics.Summary summary = Topics.Summary.of(partitions);
-        return new TopicSummary(
-                partitions.get(0).id().topic(),
-                Topics.idText(partitions.get(0).topicId()),
-                summary.partitions(),
-                summary.replicationFactor(),
-                summary.underReplicated(),
-                summary.leaderless(),
-                sum(partitions, logs::records),
-                sum(partitions, logs::size));
-    }
-
-    /** Returns null if a part is unknown. */
-    private static @Nullable Long sum(
-            List<Topics.Partition> partitions, Function<Topics.Partition, @Nullable Long> part) {
-        long sum = 0;
-        for (Topics.Partition partition : partitions) {
-            Long value = part.apply(partition);
-            if (value == null) {
-                return null;
-            }
-            sum += value;
-        }
-        return sum;
+        return TopicSummary.of(partitions, readLogs(call, partitions));
     }
 
     private static Page<PartitionStatus> partitions(Call call) {
         return PARTITION_ORDERS.page(call.parameters(), Topics.of(call.session(), call.name("topic")), some -> {
-            Logs logs = Logs.read(call, some);
-            return some.stream().map(partition -> status(partition, logs)).toList();
+            PartitionLogs logs = readLogs(call, some);
+            return some.stream()
+                    .map(partition -> PartitionStatus.of(partition, logs))
+                    .toList();
         });
-    }
-
-    private static PartitionStatus status(Topics.Partition partition, Logs logs) {
-        Offsets.Range range = logs.ranges().get(partition.id());
-        return new PartitionStatus(
-                PartitionPlacement.of(partition),
-                range == null ? null : range.start(),
-                range == null ? null : range.end(),
-                logs.size(partition));
     }
 
     private static CreatedName create(Call call, NewTopic topic) {

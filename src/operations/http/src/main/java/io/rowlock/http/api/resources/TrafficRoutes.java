@@ -1,6 +1,7 @@
 package io.rowlock.http.api.resources;
 
 import io.rowlock.admin.Topics;
+import io.rowlock.admin.json.Schema;
 import io.rowlock.broker.partition.metrics.TopicWriter;
 import io.rowlock.broker.partition.metrics.TopicWriters;
 import io.rowlock.broker.stats.NodeStats;
@@ -10,7 +11,6 @@ import io.rowlock.http.api.request.OperationGroup;
 import io.rowlock.http.api.request.Parameters;
 import io.rowlock.http.api.request.PartialPage;
 import io.rowlock.http.api.request.Routes;
-import io.rowlock.http.json.Schema;
 import io.rowlock.protocol.message.NodeStatsResponse.TrafficRate;
 import io.rowlock.protocol.message.NodeStatsResponse.WriterRate;
 import java.util.ArrayList;

@@ -3,22 +3,18 @@ package io.rowlock.http.api.resources;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.rowlock.admin.Users;
+import io.rowlock.admin.json.Input;
+import io.rowlock.admin.json.Schema;
+import io.rowlock.admin.result.UserSummary;
 import io.rowlock.http.api.request.Call;
 import io.rowlock.http.api.request.OperationGroup;
 import io.rowlock.http.api.request.Page;
 import io.rowlock.http.api.request.Parameters;
 import io.rowlock.http.api.request.Routes;
-import io.rowlock.http.json.Input;
-import io.rowlock.http.json.Schema;
-import io.rowlock.protocol.sasl.ScramAlgorithm;
-import java.util.List;
-import java.util.Map;
+import java.util.function.Predicate;
 
 /** {@code /users}. */
 public final class UserRoutes {
-
-    @Schema(name = "User")
-    record UserSummary(String name, List<String> mechanisms) {}
 
     record NewUser(
             @Input(required = true, notEmpty = true) String name,
@@ -63,14 +59,10 @@ public final class UserRoutes {
     }
 
     private static Page<UserSummary> list(Call call) {
-        Map<String, List<ScramAlgorithm>> users = Users.list(call.session());
-        users.keySet().removeIf(call.parameters().filter().negate());
+        Predicate<String> filter = call.parameters().filter();
         return call.parameters()
-                .page(users.entrySet())
-                .map(user -> new UserSummary(
-                        user.getKey(),
-                        user.getValue().stream()
-                                .map(ScramAlgorithm::mechanismName)
-                                .toList()));
+                .page(UserSummary.list(call.session()).stream()
+                        .filter(user -> filter.test(user.name()))
+                        .toList());
     }
 }

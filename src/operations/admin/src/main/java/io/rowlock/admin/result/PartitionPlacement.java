@@ -1,18 +1,19 @@
-package io.rowlock.http.api.resources;
+package io.rowlock.admin.result;
 
 import io.rowlock.admin.Topics;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The nodes that have a partition. */
-record PartitionPlacement(
+public record PartitionPlacement(
         int partition,
         @Nullable Integer leader,
         List<Integer> replicas,
         List<Integer> isr,
-        List<Integer> offlineReplicas) {
+        List<Integer> offlineReplicas)
+        implements Result {
 
-    static PartitionPlacement of(Topics.Partition partition) {
+    public static PartitionPlacement of(Topics.Partition partition) {
         return new PartitionPlacement(
                 partition.id().partition(),
                 partition.leader(),

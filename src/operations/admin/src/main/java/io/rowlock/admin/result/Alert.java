@@ -1,11 +1,12 @@
-package io.rowlock.http.api.resources;
+package io.rowlock.admin.result;
 
-import io.rowlock.http.json.Schema;
+import io.rowlock.admin.json.Schema;
 import io.rowlock.protocol.message.DescribeProblemsResponse.DescribedProblem;
 import org.jspecify.annotations.Nullable;
 
+/** A problem of the cluster, or a risky setting. */
 @Schema(name = "Attention")
-record Alert(
+public record Alert(
         @Schema(oneOf = {"critical", "warning"}) String severity,
 
         @Schema(
@@ -75,9 +76,10 @@ record Alert(
         @Nullable Integer node,
 
         @Schema("The id with which a loss is acknowledged.") @Nullable
-        String id) {
+        String id)
+        implements Result {
 
-    static Alert of(DescribedProblem problem) {
+    public static Alert of(DescribedProblem problem) {
         return new Alert(
                 problem.severity(),
                 problem.kind(),

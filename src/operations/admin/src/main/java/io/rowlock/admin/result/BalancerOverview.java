@@ -1,14 +1,15 @@
-package io.rowlock.http.api.resources;
+package io.rowlock.admin.result;
 
-import io.rowlock.http.json.Schema;
+import io.rowlock.admin.json.Schema;
 import io.rowlock.protocol.message.DescribeBalancerResponse;
 import io.rowlock.protocol.message.DescribeBalancerResponse.DescribedMove;
 import io.rowlock.protocol.message.DescribeBalancerResponse.DescribedRefusal;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
+/** The balancer's state, with its recent moves. */
 @Schema(name = "Balancer")
-record BalancerOverview(
+public record BalancerOverview(
         @Schema(
                 value = "It is upgrading until all nodes support it.",
                 oneOf = {"on", "off", "upgrading"})
@@ -20,9 +21,10 @@ record BalancerOverview(
         List<BalancerRefusal> refusals,
 
         @Schema("The running moves, and the last 100 that have ended. The newest comes first.")
-        List<BalancerMove> moves) {
+        List<BalancerMove> moves)
+        implements Result {
 
-    record BalancerRefusal(
+    public record BalancerRefusal(
             String reason,
             String explanation,
 
@@ -34,7 +36,7 @@ record BalancerOverview(
 
             @Nullable Integer partition) {
 
-        static BalancerRefusal of(DescribedRefusal refusal) {
+        public static BalancerRefusal of(DescribedRefusal refusal) {
             return refusal.partitions() == 0
                     ? new BalancerRefusal(refusal.reason(), refusal.explanation(), null, null, null)
                     : new BalancerRefusal(
@@ -46,7 +48,7 @@ record BalancerOverview(
         }
     }
 
-    record BalancerMove(
+    public record BalancerMove(
             long number,
             String topic,
             int partition,
@@ -76,7 +78,7 @@ record BalancerOverview(
             long startedAtMs,
             @Nullable Long endedAtMs) {
 
-        static BalancerMove of(DescribedMove move) {
+        public static BalancerMove of(DescribedMove move) {
             return new BalancerMove(
                     move.number(),
                     move.topic(),
@@ -92,7 +94,7 @@ record BalancerOverview(
         }
     }
 
-    static BalancerOverview of(DescribeBalancerResponse status) {
+    public static BalancerOverview of(DescribeBalancerResponse status) {
         return new BalancerOverview(
                 status.state(),
                 status.retiringNodes(),

@@ -1,4 +1,4 @@
-package io.rowlock.http.json;
+package io.rowlock.admin.json;
 
 import com.fasterxml.jackson.annotation.JacksonAnnotationsInside;
 import com.fasterxml.jackson.annotation.JsonFormat;

@@ -1,4 +1,4 @@
-package io.rowlock.http.json;
+package io.rowlock.admin.json;
 
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
