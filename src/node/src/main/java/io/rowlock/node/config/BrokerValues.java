@@ -1,5 +1,6 @@
 package io.rowlock.node.config;
 
+import io.rowlock.admin.Units;
 import io.rowlock.broker.config.BrokerSettings;
 import io.rowlock.broker.config.InvalidSettingException;
 import io.rowlock.broker.config.TopicSettings;
@@ -116,14 +117,13 @@ final class BrokerValues {
     /** Converts {@code 2Gi} or {@code 7d} to the unit in the setting's name. Returns anything else unchanged. */
     private static String withoutUnit(String name, String value) {
         if (SIZE.matcher(name).find()) {
-            Long bytes = ValueParser.parseBytes(value);
+            Long bytes = Units.bytes(value);
             return bytes == null ? value : bytes.toString();
         }
         String unitName = name.substring(name.lastIndexOf('.') + 1);
         Duration unit = TIME_UNITS.get(unitName);
-        Duration time = ValueParser.parseDuration(value);
-        // In a retention time, 1M could mean a month.
-        if (unit == null || time == null || value.endsWith("M")) {
+        Duration time = Units.duration(value);
+        if (unit == null || time == null) {
             return value;
         }
         if (time.toMillis() % unit.toMillis() != 0) {

@@ -1,5 +1,6 @@
 package io.rowlock.node.config;
 
+import io.rowlock.admin.Units;
 import io.rowlock.node.config.NodeKey.Parser;
 import io.rowlock.ports.settings.InvalidConfigException;
 import io.rowlock.ports.settings.SettingText;
@@ -12,10 +13,8 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.function.LongPredicate;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /** Parses setting values. Its errors say what to write instead. */
 public final class ValueParser {
@@ -28,9 +27,6 @@ public final class ValueParser {
 
     private static final Pattern RACK_MISTAKE = Pattern.compile("^[" + QUOTES + "]|\"$|\\$\\(|\\p{Cntrl}");
 
-    private static final Pattern DURATION = Pattern.compile("(\\d{1,9})(ms|s|m|h|d)");
-
-    private static final Pattern BYTES = Pattern.compile("(\\d{1,12})(?:([KMGT])I?)?B?");
 
     private enum Flag {
         TRUE,
@@ -53,25 +49,9 @@ public final class ValueParser {
         };
     }
 
-    /** Returns null unless the value is a number with a unit. */
-    static @Nullable Duration parseDuration(String value) {
-        Matcher matcher = DURATION.matcher(value.strip().toLowerCase(Locale.ROOT));
-        if (!matcher.matches()) {
-            return null;
-        }
-        long amount = Long.parseLong(matcher.group(1));
-        return switch (matcher.group(2)) {
-            case "ms" -> Duration.ofMillis(amount);
-            case "s" -> Duration.ofSeconds(amount);
-            case "m" -> Duration.ofMinutes(amount);
-            case "h" -> Duration.ofHours(amount);
-            default -> Duration.ofDays(amount);
-        };
-    }
-
     static Parser<Duration> duration(Duration min, Duration max) {
         return (key, value) -> {
-            Duration duration = parseDuration(value);
+            Duration duration = Units.duration(value);
             if (duration != null && duration.compareTo(min) >= 0 && duration.compareTo(max) <= 0) {
                 return duration;
             }
@@ -82,20 +62,9 @@ public final class ValueParser {
         };
     }
 
-    /** Returns null unless the value is a size. G, GB, Gi and GiB all mean 2^30 bytes, as G does in Quarkus. */
-    static @Nullable Long parseBytes(String value) {
-        Matcher matcher = BYTES.matcher(value.strip().toUpperCase(Locale.ROOT));
-        if (!matcher.matches()) {
-            return null;
-        }
-        long amount = Long.parseLong(matcher.group(1));
-        int shift = matcher.group(2) == null ? 0 : 10 * " KMGT".indexOf(matcher.group(2));
-        return amount <= (Long.MAX_VALUE >> shift) ? amount << shift : null;
-    }
-
     static Parser<Long> bytes() {
         return (key, value) -> {
-            Long bytes = parseBytes(value);
+            Long bytes = Units.bytes(value);
             if (bytes == null) {
                 throw invalid(key, value, "a number of bytes such as 1G, 512M or 0");
             }

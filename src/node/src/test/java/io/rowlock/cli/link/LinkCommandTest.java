@@ -143,7 +143,7 @@ class LinkCommandTest extends OnOneNode {
                         .err())
                 .contains("ignores these properties", "acks");
         assertThat(status("stock").column("settings", "value"))
-                .containsExactlyInAnyOrder(address(), "stock", "a", "b.*", "false", "1000000", "PLAINTEXT");
+                .containsExactlyInAnyOrder(address(), "stock", "a", "b.*", "false", "1048576", "PLAINTEXT");
         run("link alter stock --throttle off --reset group,no-acls,source-config");
         assertThat(status("stock").column("settings", "setting")).containsExactly("bootstrap.servers", "topics");
         assertThat(fail(2, "link alter stock")).contains("nothing to change");

@@ -22,7 +22,7 @@ class QuotaCommandTest extends OnOneNode {
                         "USER  CLIENT-ID  IP         QUOTA                     VALUE",
                         "-     -          192.0.2.1  connection_creation_rate  100",
                         "ada   <default>  -          consumer_byte_rate        1048576",
-                        "ada   -          -          producer_byte_rate        10000000",
+                        "ada   -          -          producer_byte_rate        10485760",
                         "ada   -          -          request_percentage        12.5");
         assertThat(fail(2, "quota delete --principal ada")).contains("Delete 2 quotas?");
         assertThat(fail(1, "quota delete --principal ada request_percentage misspelled --yes"))

@@ -278,7 +278,7 @@ class NodeConfigReaderTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"1999ms", "301s", "6", "PT6S", "-6s", "6 s", "9999999999s"})
+    @ValueSource(strings = {"1999ms", "301s", "6", "PT6S", "-6s", "1M", "9999999999s"})
     void aWrongTtlSaysWhatToWrite(String value) {
         assertThatThrownBy(() -> read("rowlock.lease.ttl", value))
                 .hasMessageContaining("write a time such as 6s or 1500ms, from 2s to 300s");
@@ -459,7 +459,7 @@ class NodeConfigReaderTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"-1", "1.5G", "10%", "1 GiB", "8388608T", "1234567890123"})
+    @ValueSource(strings = {"-1", "1.5", "10%", "1 Gi B", "8388608T", "9223372036854775808"})
     void anInvalidSizeIsRejected(String text) {
         assertThatThrownBy(() -> read("rowlock.log.disk-reserve", text))
                 .isInstanceOf(InvalidConfigException.class)

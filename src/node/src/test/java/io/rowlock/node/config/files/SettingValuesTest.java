@@ -88,7 +88,7 @@ class SettingValuesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"2G", "2GB", "2Gi", "2GiB", "2gb", "2048Mi", "2147483648B"})
+    @ValueSource(strings = {"2G", "2GB", "2Gi", "2GiB", "2 gb", "2048Mi", "2147483648B"})
     void readsSizes(String size) {
         NodeSettings settings = node.read(
                         "rowlock.log.disk-reserve=" + size, "rowlock.broker.log.retention.bytes=" + size)

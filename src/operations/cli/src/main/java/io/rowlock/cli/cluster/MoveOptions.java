@@ -27,7 +27,7 @@ final class MoveOptions {
     boolean allowFewerRacks;
 
     ReplicaMover mover(AdminSession session, Terminal terminal) {
-        Long rate = throttle.equals("off") ? Long.valueOf(Long.MAX_VALUE) : Units.bytes(throttle);
+        Long rate = throttle.equals("off") ? Long.valueOf(Long.MAX_VALUE) : Units.rate(throttle);
         if (rate == null) {
             throw CommandException.usage(
                     "--throttle is '" + throttle + "': write a rate such as 50MB or 1GiB, or off.");

@@ -202,7 +202,7 @@ final class LinkOptions {
     }
 
     private static String rate(String text) {
-        Long bytes = Units.bytes(text);
+        Long bytes = Units.rate(text);
         if (bytes == null) {
             throw CommandException.usage("--throttle is '" + text + "': write a rate such as 50MB or 1GiB, or off.");
         }

@@ -92,7 +92,7 @@ public final class QuotaCommand extends ClientCommand {
             return Double.parseDouble(text);
         }
         boolean isSize = name.endsWith("_byte_rate");
-        Long bytes = isSize ? Units.bytes(text) : null;
+        Long bytes = isSize ? Units.rate(text) : null;
         if (bytes == null) {
             throw CommandException.usage(
                     name + " is '" + text + "': write " + (isSize ? "a size such as 10MB." : "a positive number."));
