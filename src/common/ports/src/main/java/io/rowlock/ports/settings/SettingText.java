@@ -23,7 +23,7 @@ public final class SettingText {
         return stripLeading(text.substring(0, end));
     }
 
-    public static String stripLeading(String text) {
+    private static String stripLeading(String text) {
         int start = 0;
         while (start < text.length() && isInvisible(text.charAt(start))) {
             start++;

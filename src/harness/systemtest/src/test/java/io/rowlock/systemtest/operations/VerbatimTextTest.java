@@ -58,17 +58,14 @@ class VerbatimTextTest {
             abandonTransaction(node, login, "id\nforged [audit] line");
 
             awaitLine(running, "id\\nforged [audit] line");
-            assertThat(running.outLines())
-                    .noneMatch(line -> line.startsWith("forged"))
-                    .anyMatch(line -> line.contains("quarkus.datasource.password is read with $$"));
+            assertThat(running.outLines()).noneMatch(line -> line.startsWith("forged"));
         }
     }
 
-    /** The database's password is written as a release of format version 2 needed it. */
     private static Map<String, String> settings(PostgresServer postgres) throws SQLException {
         try (Connection connection = postgres.access().connect();
                 Statement statement = connection.createStatement()) {
-            statement.execute("ALTER ROLE CURRENT_USER PASSWORD 'a$b'");
+            statement.execute("ALTER ROLE CURRENT_USER PASSWORD 'a$$b'");
         }
         Map<String, String> settings = new HashMap<>(postgres.access().nodeSettings());
         settings.put("quarkus.datasource.password", "a$$b");

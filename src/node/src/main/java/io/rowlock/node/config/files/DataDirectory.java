@@ -7,12 +7,11 @@ import io.rowlock.ports.settings.InvalidConfigException;
 import java.io.IOException;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
-import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /**
  * Resolves {@code rowlock.data-dir}. The first release took quotes, {@code ~} and remarks literally, and missed the setting behind a
- * byte order mark. A node that stored its data under such a reading continues to use that directory.
+ * byte order mark. A node that stored its data under such a reading does not start, because it would start empty.
  */
 final class DataDirectory {
 
@@ -35,14 +34,18 @@ final class DataDirectory {
         this.literal = literal.strip();
     }
 
-    Path resolve(String written, Consumer<String> warnings) {
+    Path resolve(String written) {
         String meant = ValueCleanup.expandHome(ValueCleanup.clean(written));
         try {
-            boolean sameText = literal.equals(written.strip());
-            if (!literal.isEmpty() && (sameText ? exists(literal) : holdsData(literal))) {
-                return keepLiteral(meant, warnings);
+            boolean isPath = !meant.isBlank() && !NOT_A_PATH.matcher(meant).find();
+            Path misread = workingDirectory.resolve(literal).normalize();
+            if (!(isPath && misread.equals(workingDirectory.resolve(meant).normalize()))
+                    && disk.exists(misread.resolve(IDENTITY_FILE))) {
+                throw new InvalidConfigException(KEY + " is '" + ValueParser.visible(written)
+                        + "', but an earlier release has stored a node's data in " + misread
+                        + ": move that directory, and set " + KEY + " to its new path.");
             }
-            if (!meant.isBlank() && !NOT_A_PATH.matcher(meant).find()) {
+            if (isPath) {
                 return Path.of(meant);
             }
         } catch (InvalidPathException | IOException e) {
@@ -53,27 +56,5 @@ final class DataDirectory {
         }
         throw ValueParser.invalid(
                 KEY, written, "the path of a directory, such as /var/lib/rowlock, ~/rowlock or ${HOME}/rowlock");
-    }
-
-    private Path keepLiteral(String meant, Consumer<String> warnings) throws IOException {
-        Path used = workingDirectory.resolve(literal).normalize();
-        Path other = workingDirectory.resolve(meant).normalize();
-        if (!used.equals(other)) {
-            if (holdsData(meant)) {
-                throw new InvalidConfigException(KEY + " can mean " + used + " or " + other
-                        + ", and both exist: rename the one that this node must not use.");
-            }
-            warnings.accept(KEY + " reads as " + other + ", but the node uses the existing directory " + used
-                    + ": to change that, stop the node and move the directory");
-        }
-        return Path.of(literal);
-    }
-
-    private boolean exists(String directory) throws IOException {
-        return disk.exists(workingDirectory.resolve(directory));
-    }
-
-    private boolean holdsData(String directory) throws IOException {
-        return disk.exists(workingDirectory.resolve(directory).resolve(IDENTITY_FILE));
     }
 }

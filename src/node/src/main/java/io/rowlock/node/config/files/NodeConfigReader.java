@@ -24,10 +24,11 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.eclipse.microprofile.config.spi.ConfigSource;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the settings from all the places that any Quarkus application reads, before Quarkus starts. */
@@ -39,6 +40,8 @@ public final class NodeConfigReader {
      * @param databaseLogin reads the driver's properties for an external PostgreSQL, including the password
      */
     public record Result(NodeSettings settings, List<String> warnings, Supplier<Map<String, String>> databaseLogin) {}
+
+    private static final Pattern ESCAPED_DOLLAR = Pattern.compile("[$\\\\]\\$(?!\\{)");
 
     private NodeConfigReader() {}
 
@@ -89,11 +92,6 @@ public final class NodeConfigReader {
             }
             SmallRyeConfig config = withDefaults(sources.get().withSources(files.overlays()));
             List<String> warnings = new ArrayList<>(files.warnings());
-            List<ConfigSource> secrets = EscapedSecrets.corrections(config, warnings::add);
-            if (!secrets.isEmpty()) {
-                files.add(secrets);
-                config = withDefaults(sources.get().withSources(files.overlays()));
-            }
             new UnreadFiles(new RealDisk(), workingDirectory, files.paths(), warnings::add)
                     .check(config.getOptionalValues("quarkus.config.locations", String.class)
                             .orElse(List.of()));
@@ -101,7 +99,7 @@ public final class NodeConfigReader {
             DataDirectory directory = dataDirectory(original, workingDirectory);
             Function<String, Path> resolver = installation != null && isUnset(config, NodeKeys.DATA_DIR.name())
                     ? written -> installation.dataDirectory()
-                    : written -> directory.resolve(written, warnings::add);
+                    : directory::resolve;
             return read(config, resolver, argumentNames, warnings);
         } catch (IllegalArgumentException | IllegalStateException | NoSuchElementException e) {
             throw explained(e);
@@ -156,8 +154,7 @@ public final class NodeConfigReader {
 
     static Result read(SmallRyeConfig config) {
         DataDirectory directory = dataDirectory(config, Path.of("").toAbsolutePath());
-        List<String> warnings = new ArrayList<>();
-        return read(config, written -> directory.resolve(written, warnings::add), List.of(), warnings);
+        return read(config, directory::resolve, List.of(), new ArrayList<>());
     }
 
     private static boolean isUnset(SmallRyeConfig config, String key) {
@@ -199,6 +196,12 @@ public final class NodeConfigReader {
             String text = value.getValue();
             if (text != null && ProcessText.isDamaged(text)) {
                 warnings.add(key + ProcessText.ADVICE);
+            }
+            String literal = Objects.requireNonNullElse(SecretValues.literal(key, config::getConfigValue), "");
+            if (SecretValues.appliesTo(key) && literal.contains("${")) {
+                warnings.add(key + " is taken as written, including a ${...} that names no variable");
+            } else if (!SecretValues.appliesTo(key) && ESCAPED_DOLLAR.matcher(literal).find()) {
+                warnings.add(key + " has $$ or \\$, which is read as one $: write $$$$ for two");
             }
             boolean secret = SettingText.isSecret(key)
                     || (key.equals(NodeKeys.DATABASE_URL.name())

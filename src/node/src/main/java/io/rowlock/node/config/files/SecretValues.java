@@ -8,7 +8,6 @@ import io.smallrye.config.Expressions;
 import io.smallrye.config.Priorities;
 import jakarta.annotation.Priority;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -26,12 +25,11 @@ public final class SecretValues implements ConfigSourceInterceptor {
     private static final Pattern REFERENCE = Pattern.compile("(?<![$\\\\])\\$\\{([\\w.-]+)(}|:(?!:))");
     private static final Pattern EXPRESSION = Pattern.compile("(?s)\\$\\{.*}");
     private static final int DEPTH_MAX = 4;
-    private static final ThreadLocal<Boolean> BYPASSED = ThreadLocal.withInitial(() -> false);
 
     @Override
     public @Nullable ConfigValue getValue(ConfigSourceInterceptorContext context, String name) {
         String key = KnownKeys.withoutProfile(name);
-        if (!appliesTo(key) || !Expressions.isEnabled() || BYPASSED.get()) {
+        if (!appliesTo(key) || !Expressions.isEnabled()) {
             return context.proceed(name);
         }
         ConfigValue written = Expressions.withoutExpansion(() -> context.proceed(name));
@@ -53,16 +51,6 @@ public final class SecretValues implements ConfigSourceInterceptor {
         String literal = withReferences(written, lookup, 0);
         boolean unresolved = EXPRESSION.matcher(literal).matches() && written.contains(literal);
         return unresolved ? null : literal;
-    }
-
-    /** Reads settings with SmallRye's escapes, also in secrets. */
-    static <T> T withEscapes(Supplier<T> reading) {
-        BYPASSED.set(true);
-        try {
-            return reading.get();
-        } finally {
-            BYPASSED.remove();
-        }
     }
 
     /** @param depth 0 in the setting's own text. The value of a variable has no defaults, because it may be a generated password. */

@@ -94,6 +94,9 @@ final class SettingNames {
     }
 
     private void checkVariable(String name, String value, @Nullable Path file) {
+        if (file != null && name.equals("export")) {
+            throw new InvalidConfigException(file + " has a line that starts with export: write only NAME=value.");
+        }
         String subject = "The environment variable " + name + (file == null ? "" : " in " + file);
         String variable = KnownKeys.toVariable(name);
         if (KnownKeys.isSourceVariable(variable) && !setsAKnownKey(variable) && !isReferenced(name)) {

@@ -22,7 +22,8 @@ import org.eclipse.microprofile.config.spi.ConfigSource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads every file that SmallRye Config found again with {@link SettingsFile}, because SmallRye assumes plain UTF-8.
+ * Reads every file that SmallRye Config found again with {@link SettingsFile}, because SmallRye knows no byte order
+ * mark. It would make the mark a part of the first key.
  *
  * <p>If the two readings differ for any file, each file gets an overlay: a source with the correct values, one ordinal above the
  * original. Raising all files by the same amount preserves their precedence.

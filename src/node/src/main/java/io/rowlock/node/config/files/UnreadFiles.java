@@ -3,7 +3,6 @@ package io.rowlock.node.config.files;
 import io.rowlock.ports.Disk;
 import io.rowlock.ports.settings.InvalidConfigException;
 import io.rowlock.ports.settings.SettingsFile;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
@@ -14,11 +13,9 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
-/** Warns about files that look like settings but that the node does not read. */
+/** Warns about Kafka's settings files and others that the node does not read. */
 final class UnreadFiles {
 
-    private static final Pattern MISNAMED = Pattern.compile(
-            "(?i)(application|rowlock)(\\.properties)?\\.(properties|ya?ml|json|conf|toml|ini|txt|rtf)|\\.env\\.txt");
     private static final Pattern KAFKAS = Pattern.compile("(?i)(server|broker|kafka)([-_.]?\\d+)?\\.properties");
 
     private final Disk disk;
@@ -37,13 +34,7 @@ final class UnreadFiles {
     /** @param locations the value of {@code quarkus.config.locations} */
     void check(List<String> locations) {
         Path config = workingDirectory.resolve("config");
-        Set<Path> directories = new TreeSet<>(List.of(workingDirectory, config, config.resolve("kraft")));
-        String classPath = System.getProperty("java.class.path", "");
-        if (classPath.endsWith("quarkus-run.jar") && !classPath.contains(File.pathSeparator)) {
-            directories.add(
-                    workingDirectory.resolve(classPath).resolveSibling("config").normalize());
-        }
-        directories.forEach(this::checkDirectory);
+        List.of(workingDirectory, config, config.resolve("kraft")).forEach(this::checkDirectory);
         for (String location : locations) {
             // Quarkus itself rejects a missing file that is given as a URL.
             if (!location.contains(":")) {
@@ -64,7 +55,7 @@ final class UnreadFiles {
             }
             if (KAFKAS.matcher(name).matches()) {
                 checkKafkas(file);
-            } else if (MISNAMED.matcher(name).matches()) {
+            } else if (name.startsWith("application.")) {
                 warnings.accept(notRead(file));
             }
         }

@@ -3,9 +3,6 @@ package io.rowlock.node.config.files;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.rowlock.testkit.TestCertificate;
-import java.io.OutputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
 import org.junit.jupiter.api.BeforeEach;
@@ -58,12 +55,20 @@ class DollarSignsTest {
         assertThatThrownBy(() -> password("${UNSET:${UNSET_TOO}}")).hasMessageContaining("not set");
     }
 
-    @Test
-    void aPasswordThatCannotBeCheckedKeepsItsEscapes() {
-        NodeConfigReader.Result result = node.read(ADMIN_PASSWORD + "=plain", DATABASE_PASSWORD + "=a$$b");
+    @ParameterizedTest
+    @ValueSource(strings = {DATABASE_PASSWORD, "quarkus.tls.trust-store.p12.password"})
+    void quarkusTakesAPasswordAsWrittenToo(String key) {
+        node.write(WorkingDirectory.FILE, ADMIN_PASSWORD + "=plain\n" + key + "=a$$b");
 
-        assertThat(node.quarkusValue(DATABASE_PASSWORD)).isEqualTo("a$b");
-        assertThat(result.warnings()).singleElement().asString().contains("write $$$$ for two");
+        assertThat(node.quarkusValue(key)).isEqualTo("a$$b");
+    }
+
+    @Test
+    void warnsOfAnUnsetVariableInsideASecret() {
+        assertThat(node.read(ADMIN_PASSWORD + "=a-${UNSET}").warnings())
+                .singleElement()
+                .asString()
+                .contains("names no variable");
     }
 
     private String password(String written) {
@@ -80,20 +85,5 @@ class DollarSignsTest {
 
         assertThat(result.settings().rack()).isEqualTo("a$b");
         assertThat(result.warnings()).singleElement().asString().contains("rowlock.rack has $$");
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"a$b", "a$$b"})
-    void aKeyStoreGetsTheReadingThatOpensIt(String actual) throws Exception {
-        Path store = root.resolve("store.p12");
-        try (OutputStream out = Files.newOutputStream(store)) {
-            TestCertificate.authority("CN=authority").trustStore().store(out, actual.toCharArray());
-        }
-        node.read(
-                ADMIN_PASSWORD + "=plain",
-                "quarkus.tls.trust-store.p12.path=" + store,
-                "quarkus.tls.trust-store.p12.password=a$$b");
-
-        assertThat(node.quarkusValue("quarkus.tls.trust-store.p12.password")).isEqualTo(actual);
     }
 }

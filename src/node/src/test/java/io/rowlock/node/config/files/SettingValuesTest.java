@@ -6,8 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rowlock.node.config.NodeSettings;
 import io.rowlock.ports.settings.InvalidConfigException;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -82,9 +80,11 @@ class SettingValuesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"~/rowlock-of-a-test", "\"data\"", "disk #2", "$HOME/data"})
-    void continuesWithADirectoryThatExistsUnderTheLiteralName(String value) throws IOException {
-        Files.createDirectories(root.resolve(value));
-        assertThat(node.read("rowlock.data-dir=" + value).settings().dataDir()).isEqualTo(Path.of(value));
+    void namesTheDataThatIsStoredUnderTheLiteralName(String value) {
+        node.write(value + "/meta.properties", "");
+        assertThatThrownBy(() -> node.read("rowlock.data-dir=" + value))
+                .isInstanceOf(InvalidConfigException.class)
+                .hasMessageContaining("a node's data in " + root.resolve(value));
     }
 
     @ParameterizedTest

@@ -32,8 +32,8 @@ class SettingsFilesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"UTF-8,true", "UTF-8,false", "UTF-16LE,true", "UTF-16BE,true", "UTF-16LE,false", "UTF-16BE,false"})
-    void readsEveryEncodingAndLineEnding(String charset, boolean mark) {
+    @CsvSource({"UTF-8,true", "UTF-8,false", "UTF-16LE,true", "UTF-16BE,true"})
+    void aByteOrderMarkAndLineEndsChangeNothing(String charset, boolean mark) {
         for (String end : List.of("\n", "\r\n", "\r")) {
             String text = String.join(end, "rowlock.broker.log.retention.ms=-1", "rowlock.rack=Z\u00fcrich", "");
             node.write(FILE, ((mark ? "\ufeff" : "") + text).getBytes(Charset.forName(charset)));
@@ -50,33 +50,22 @@ class SettingsFilesTest {
         assertThat(node.quarkusValue("quarkus.http.port")).isEqualTo("8181");
     }
 
-    @Test
-    void readsLatin1WithAWarning() {
-        node.write(FILE, "# Gr\u00f6\u00dfe\nrowlock.rack=Z\u00fcrich\n".getBytes(StandardCharsets.ISO_8859_1));
-        assertThat(node.read().settings().rack()).isEqualTo("Z\u00fcrich");
-        assertThat(node.read().warnings()).singleElement().asString().contains("Line 2", "Latin-1");
-    }
-
     @ParameterizedTest
-    @CsvSource({"UTF-32LE, NUL bytes", "windows-1252, neither UTF-8 nor Latin-1"})
-    void rejectsAnEncodingThatItCannotRecognize(String charset, String cause) {
-        node.write(FILE, "rowlock.rack=\u201ca\u201d\n".getBytes(Charset.forName(charset)));
-        assertThatThrownBy(node::read).hasMessageContainingAll("Line 1", cause, "save the file as UTF-8");
+    @ValueSource(strings = {"ISO-8859-1", "UTF-16LE", "UTF-16BE", "UTF-32LE", "X-UTF-32LE-BOM"})
+    void rejectsAnotherEncoding(String charset) {
+        node.write(FILE, "rowlock.rack=Z\u00fcrich\n".getBytes(Charset.forName(charset)));
+        assertThatThrownBy(node::read).hasMessage(root.resolve(FILE) + " is not UTF-8: save the file as UTF-8.");
     }
 
     @ParameterizedTest
     @ValueSource(
             strings = {
                 "rowlock.node-id=7 \t",
-                "rowlock.node-id\u00a0=\u00a07\u00a0",
-                "rowlock.node-id\u00a0 = 7",
-                "\u00a0\u200browlock.node-id=7\u200b",
-                "# first file\n\ufeffrowlock.node-id=7",
                 "\ufeff# comment\nrowlock.node-id: 7",
                 "rowlock.node-id=\\\n  7",
                 "%prod.rowlock.node-id='7'"
             })
-    void ignoresInvisibleCharacters(String text) {
+    void readsTheSyntaxOfProperties(String text) {
         node.environment.put("QUARKUS_PROFILE", "prod");
         assertThat(node.read(text).settings().nodeId()).isEqualTo(7);
         assertThat(node.read().warnings()).isEmpty();
@@ -102,18 +91,19 @@ class SettingsFilesTest {
     }
 
     @Test
-    void theLastOfTwoLinesWinsWithAWarning() {
-        NodeConfigReader.Result result = node.read("rowlock.node-id=2", "", "rowlock.node-id=3");
-        assertThat(result.settings().nodeId()).isEqualTo(3);
-        assertThat(result.warnings())
-                .singleElement()
-                .asString()
-                .contains("rowlock.node-id twice: line 3 overrides line 1");
+    void rejectsTheSyntaxOfAShellInADotEnvFile() {
+        node.write(".env", "export ROWLOCK_NODE_ID=4\n");
+        assertThatThrownBy(node::read).hasMessageContainingAll(".env", "starts with export");
     }
 
     @Test
-    void readsADotEnvFileAsAShellWritesIt() {
-        node.write(".env", "\ufeffROWLOCK_NODE_ID=\"4\"\r\nexport QUARKUS_DATASOURCE_JDBC_MAX_SIZE=7 # more\r\n");
+    void namesAnInvisibleCharacterInAKey() {
+        assertThatThrownBy(() -> node.read("rowlock.node-id\u00a0=7")).hasMessageContaining("<U+00A0>");
+    }
+
+    @Test
+    void readsADotEnvFile() {
+        node.write(".env", "\ufeffROWLOCK_NODE_ID=\"4\"\r\nQUARKUS_DATASOURCE_JDBC_MAX_SIZE=7 # more\r\n");
         assertThat(node.read().settings().nodeId()).isEqualTo(4);
         assertThat(node.quarkusValue("quarkus.datasource.jdbc.max-size")).isEqualTo("7");
         assertThat(node.read().warnings()).isEmpty();
@@ -147,9 +137,7 @@ class SettingsFilesTest {
             strings = {
                 "config/application.yaml",
                 "config/application.properties.txt",
-                "config/rowlock.properties",
-                "application.properties",
-                ".env.txt"
+                "application.properties"
             })
     void namesAFileThatIsNotRead(String name) {
         assertThat(node.write(name, "rowlock.node-id=2").read().warnings())
@@ -184,11 +172,11 @@ class SettingsFilesTest {
     }
 
     @Test
-    void continuesWithTheDataDirectoryThatAByteOrderMarkCaused() {
+    void namesTheDataDirectoryThatAByteOrderMarkCaused() {
+        assertThat(node.read("\ufeffrowlock.data-dir=volume").settings().dataDir())
+                .isEqualTo(Path.of("volume"));
+
         node.write("data/meta.properties", "");
-        NodeConfigReader.Result result = node.read("\ufeffrowlock.data-dir=volume");
-        assertThat(result.settings().dataDir()).isEqualTo(Path.of("data"));
-        assertThat(result.warnings()).singleElement().asString().contains("uses the existing directory");
-        assertThatThrownBy(node.write("volume/meta.properties", "")::read).hasMessageContaining("both exist");
+        assertThatThrownBy(node::read).hasMessageContaining("a node's data in " + root.resolve("data"));
     }
 }

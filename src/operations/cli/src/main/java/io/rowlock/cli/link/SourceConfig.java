@@ -46,8 +46,10 @@ final class SourceConfig {
      */
     static Map<String, String> read(Path file, boolean hasRegistry, Consumer<String> notes) {
         try {
-            SettingsFile parsed = SettingsFile.readTrimmed(new RealDisk(), file, name -> name.endsWith(".location"));
+            SettingsFile parsed = SettingsFile.read(new RealDisk(), file, name -> name.endsWith(".location"));
             parsed.warnings().forEach(notes);
+            // Kafka's clients trim their values too.
+            parsed.values().replaceAll((name, value) -> value.strip());
             SourceConfig config = new SourceConfig(file, parsed.values());
             config.takeBrokerSettings();
             if (hasRegistry) {

@@ -58,7 +58,7 @@ class SourceConfigTest {
         String saved = switch (form) {
             case "bom" -> "\ufeff" + text;
             case "crlf" -> text.replace("\n", "\r\n");
-            case "trailing spaces" -> text.replace("\n", " \t\u00a0\n");
+            case "trailing spaces" -> text.replaceAll("(?<!\\\\)\n", " \t\n");
             case "utf-16" -> "\ufeff" + text.replace("\n", "\r\n");
             default -> text;
         };
