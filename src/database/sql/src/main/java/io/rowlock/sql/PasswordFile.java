@@ -1,12 +1,10 @@
 package io.rowlock.sql;
 
-import static java.nio.charset.StandardCharsets.UTF_16;
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.rowlock.ports.RealDisk;
+import io.rowlock.ports.settings.TextFiles;
 import java.io.File;
 import java.io.IOException;
-import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
@@ -51,14 +49,12 @@ public record PasswordFile(Path path) {
         }
     }
 
-    /** Windows' editors and shells write a byte order mark, and some write UTF-16. */
     private String decode(byte[] bytes) throws PSQLException {
-        char mark = bytes.length < 2 ? 0 : ByteBuffer.wrap(bytes).getChar();
-        String text = new String(bytes, mark == 0xfffe || mark == 0xfeff ? UTF_16 : UTF_8);
-        if (text.indexOf('\0') >= 0 || text.indexOf(0xfffd) >= 0) {
-            throw unusable("has an unknown encoding: save it as UTF-8", null);
+        try {
+            return TextFiles.decode(bytes);
+        } catch (CharacterCodingException e) {
+            throw unusable("has an unknown encoding: save it as UTF-8", e);
         }
-        return text.replaceFirst("^\\x{feff}+", "");
     }
 
     private PSQLException unusable(String problem, @Nullable IOException cause) {

@@ -79,6 +79,7 @@ final class Passwords {
                 || password.length == 0
                 || password.length > BYTES_MAX
                 || (second != null && (second.length > 0 || lines.next() != null))
+                || new String(password, UTF_8).indexOf('\0') >= 0
                 || !Arrays.equals(new String(password, UTF_8).getBytes(UTF_8), password)) {
             throw CommandException.usage(
                     "The password in " + file + " must be one line of UTF-8, with 1 to " + BYTES_MAX + " bytes.");

@@ -108,11 +108,7 @@ public final class DeclarationFiles {
             if (!file.startsWith(directory) || !Files.isRegularFile(file)) {
                 throw field.error("must name a file in or below the directory of this resource.");
             }
-            SourceText source = SourceText.read(terminal, file.toString(), budget);
-            if (source.isDamaged()) {
-                throw field.error("names a file that is not UTF-8. Save it as UTF-8.");
-            }
-            return source.text();
+            return SourceText.read(terminal, file.toString(), budget).text();
         } catch (IOException | InvalidPathException e) {
             throw field.error("names a file that cannot be read: " + e);
         }

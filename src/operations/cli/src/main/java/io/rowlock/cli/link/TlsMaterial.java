@@ -1,10 +1,12 @@
 package io.rowlock.cli.link;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_16;
 
 import io.rowlock.admin.CommandException;
 import io.rowlock.net.credentials.KeyStores;
 import io.rowlock.net.tls.PemKeys;
+import io.rowlock.ports.settings.TextFiles;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
@@ -157,7 +159,7 @@ final class TlsMaterial {
         return BEGIN + type + "-----\n" + base64.replaceAll(".{1,64}", "$0\n") + "-----END " + type + "-----\n";
     }
 
-    /** PEM is ASCII, so dropping the zero bytes also decodes a file that was saved as UTF-16. */
+    /** Does not fail on the bytes of a key store. */
     private static String text(String file) throws IOException {
         Path path = Path.of(file);
         if (!Files.isRegularFile(path)) {
@@ -166,7 +168,8 @@ final class TlsMaterial {
         if (Files.size(path) > FILE_BYTES_MAX) {
             throw new IOException("it is larger than 1 MiB");
         }
-        return Files.readString(path, ISO_8859_1).replace("\0", "");
+        byte[] bytes = Files.readAllBytes(path);
+        return new String(bytes, TextFiles.hasUtf16Mark(bytes) ? UTF_16 : ISO_8859_1);
     }
 
     private static CommandException unreadable(String kind, String file, Exception cause) {

@@ -1,9 +1,11 @@
 package io.rowlock.cli.terminal;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.rowlock.admin.CommandException;
+import io.rowlock.ports.settings.TextFiles;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -11,31 +13,28 @@ import java.io.InputStreamReader;
 import java.io.Reader;
 import java.nio.CharBuffer;
 import java.nio.charset.CharacterCodingException;
-import java.nio.charset.Charset;
 import java.util.Arrays;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads lines of bytes. It drops a byte order mark and the CR of a CRLF, converts UTF-16 to UTF-8, and needs no final newline. A CR
- * alone ends a line only in text that has no LF.
+ * Reads lines of bytes. It drops a byte order mark and the CR of a CRLF, and needs no final newline. A CR alone ends a line
+ * only in text that has no LF. Input that starts with the mark of UTF-16 is converted to UTF-8.
  */
 public final class LineReader {
 
     /** Above the largest record of a producer, even in JSON's longest escapes. */
     static final int LINE_BYTES_MAX = 8 << 20;
 
-    private static final int SAMPLE_BYTES = 8 << 10;
     private static final int BLOCK_CHARS = 64 << 10;
     private static final String UTF_8_MARK = "\u00ef\u00bb\u00bf";
-    private static final String UTF_16_MARK = "\ufeff";
 
     private final BufferedInputStream in;
     private final Consumer<String> warnings;
     private @Nullable Reader reader;
 
-    /** Null for bytes, which the reader returns as one character each. */
-    private @Nullable Charset utf16;
+    /** If false, the reader returns each byte as one character. */
+    private boolean isUtf16;
 
     /** Text that is read, but not returned yet. */
     private CharBuffer unread = CharBuffer.allocate(BLOCK_CHARS).limit(0);
@@ -45,7 +44,7 @@ public final class LineReader {
     private long number;
 
     public LineReader(InputStream in, Consumer<String> warnings) {
-        this.in = new BufferedInputStream(in, SAMPLE_BYTES);
+        this.in = new BufferedInputStream(in);
         this.warnings = warnings;
     }
 
@@ -81,17 +80,13 @@ public final class LineReader {
         }
     }
 
-    /** Waits for no more than 2 bytes, so that a slow writer's first line is not held back. */
+    /** Waits for a second byte only after half of a mark, so that a slow writer's first line is not held back. */
     private Reader open() throws IOException {
-        byte[] sample = new byte[SAMPLE_BYTES];
-        in.mark(SAMPLE_BYTES);
-        int length = Math.max(0, in.read(sample));
-        if (length == 1 && sample[0] != '\n') {
-            length += Math.max(0, in.read(sample, 1, sample.length - 1));
-        }
+        in.mark(2);
+        int first = in.read();
+        isUtf16 = first >= 0xfe && TextFiles.hasUtf16Mark(new byte[] {(byte) first, (byte) in.read()});
         in.reset();
-        utf16 = Utf16.detect(Arrays.copyOf(sample, length));
-        return new InputStreamReader(in, (utf16 == null ? ISO_8859_1 : utf16).newDecoder());
+        return new InputStreamReader(in, (isUtf16 ? UTF_16 : ISO_8859_1).newDecoder());
     }
 
     private @Nullable String readLine(Reader source) throws IOException {
@@ -111,7 +106,7 @@ public final class LineReader {
                 return line.toString();
             }
         }
-        if (number == 1 && !endsLinesWithCr && line.indexOf("\r") >= 0 && Utf16.isText(line)) {
+        if (number == 1 && !endsLinesWithCr && line.indexOf("\r") >= 0 && isText(line)) {
             endsLinesWithCr = true;
             unread = CharBuffer.wrap(line.append(unread).toString().toCharArray());
             return readLine(source);
@@ -123,6 +118,10 @@ public final class LineReader {
         return line.isEmpty() ? null : line.toString();
     }
 
+    private static boolean isText(CharSequence line) {
+        return line.chars().allMatch(c -> c >= ' ' || c == '\t' || c == '\r');
+    }
+
     private boolean fill(Reader source) throws IOException {
         int count = source.read(unread.clear());
         unread.flip();
@@ -130,14 +129,17 @@ public final class LineReader {
     }
 
     private String trim(String line) {
-        String mark = utf16 == null ? UTF_8_MARK : UTF_16_MARK;
         return line.substring(
-                number == 1 && line.startsWith(mark) ? mark.length() : 0,
+                number == 1 && line.startsWith(UTF_8_MARK) ? UTF_8_MARK.length() : 0,
                 line.length() - (line.endsWith("\r") ? 1 : 0));
     }
 
     private byte[] encode(String line) {
-        if (utf16 != null) {
+        if (isUtf16) {
+            // The mark of UTF-32 starts like that of UTF-16.
+            if (number == 1 && line.startsWith("\0")) {
+                throw CommandException.usage("The input is in UTF-32: save it as UTF-8.");
+            }
             return line.getBytes(UTF_8);
         }
         byte[] bytes = line.getBytes(ISO_8859_1);

@@ -153,9 +153,6 @@ public final class YamlParser {
 
     private YamlNode scalar(ScalarEvent event, int line) {
         checkTag(event.getTag(), line);
-        if (source.isDamaged() && event.getValue().indexOf('\ufffd') >= 0) {
-            throw error(line, "The value is not UTF-8. Save the file as UTF-8.");
-        }
         scalarChars += event.getValue().length();
         return new YamlNode.Scalar(line, event.getValue(), event.isPlain() && event.getTag() == null);
     }

@@ -110,8 +110,7 @@ class DeclarationFilesTest {
                 texts.map(text -> text.getBytes(UTF_8)),
                 Stream.of(
                         CLEAN.getBytes(UTF_16),
-                        ("\ufeff" + CLEAN.replace("\n", "\r\n")).getBytes(UTF_16LE),
-                        ("# f\u00fcr\n" + CLEAN).getBytes(ISO_8859_1)));
+                        ("\ufeff" + CLEAN.replace("\n", "\r\n")).getBytes(UTF_16LE)));
     }
 
     /** As kubectl prints a resource. */
@@ -242,7 +241,8 @@ class DeclarationFilesTest {
         assertThatThrownBy(() -> read(CLEAN + "---\n" + TOPIC)).hasMessageContaining("repeats the topic of");
         assertThatThrownBy(() -> read("# nothing\n---\n")).hasMessageContaining("There are no resources");
         assertThatThrownBy(() -> read(CLEAN.replace("shop", "sh\u00f6p").getBytes(ISO_8859_1)))
-                .hasMessageContaining(":14: The value is not UTF-8");
+                .hasMessageContaining(":14: The line is not UTF-8");
+        assertThatThrownBy(() -> read(CLEAN.getBytes(UTF_16LE))).hasMessageContaining(":1: The line is not UTF-8");
     }
 
     @Test

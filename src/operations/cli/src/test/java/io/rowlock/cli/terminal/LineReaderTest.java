@@ -34,7 +34,7 @@ class LineReaderTest {
     void everyWayToSaveTextReadsAlike(String charset) {
         for (List<String> lines : List.of(
                 List.of("Müller", "b"), List.of("東京", "", "上海 😀"), List.of("Привет", "мир"), List.of("only one"))) {
-            for (String mark : List.of("", "\ufeff")) {
+            for (String mark : charset.equals("UTF-8") ? List.of("", "\ufeff") : List.of("\ufeff")) {
                 for (String separator : List.of("\n", "\r\n", "\r")) {
                     for (String end : List.of("", separator)) {
                         String text = mark + String.join(separator, lines) + end;
@@ -58,7 +58,7 @@ class LineReaderTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"a\rb\nc", "k\0v\nl\0w", "\0\0\0\0\1a\n\0\0\0\0\1b", "\1\r\2", "ab\0\ncd\0\n"})
+    @ValueSource(strings = {"a\rb\nc", "k\0v\nl\0w", "\0\0\0\0\1a\n\0\0\0\0\1b", "\1\r\2", "ab\0\ncd\0\n", "a\0b\0"})
     void otherBytesStayAsTheyAre(String input) {
         assertThat(lines(input.getBytes(ISO_8859_1), ISO_8859_1)).containsExactly(input.split("\n"));
     }
