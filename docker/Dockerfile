@@ -16,6 +16,8 @@ RUN echo 'rowlock:x:10001:' >> /etc/group \
 COPY --from=packaged /arranged/libraries /
 COPY --from=packaged /arranged/application /
 WORKDIR /opt/rowlock
+# Java decodes arguments, variables and file names by the locale.
+ENV LC_ALL=C.UTF-8
 # On these addresses, the node starts only with a login for its clients, or with ROWLOCK_SECURITY_OPEN=true.
 ENV ROWLOCK_DATA_DIR=/var/lib/rowlock \
     ROWLOCK_LISTENERS_CLIENT_HOST=0.0.0.0 \

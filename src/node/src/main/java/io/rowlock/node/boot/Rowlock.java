@@ -37,10 +37,11 @@ public final class Rowlock {
 
     private Rowlock() {}
 
-    public static void main(String... decoded) {
-        String[] args = decoded;
+    public static void main(String... args) {
         try {
-            args = ProcessText.arguments(decoded);
+            for (int i = 0; i < args.length; i++) {
+                ProcessText.check("Argument " + (i + 1), args[i]);
+            }
         } catch (InvalidConfigException e) {
             System.exit(report(e));
         }

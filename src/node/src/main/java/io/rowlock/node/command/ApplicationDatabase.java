@@ -35,12 +35,14 @@ public final class ApplicationDatabase {
     /**
      * A login with the password from {@code PGPASSWORD}.
      *
-     * @throws IllegalArgumentException if the URL is invalid
+     * @throws IllegalArgumentException if the URL or the password is invalid
      */
     public static SourceSettings settings(String url, @Nullable String username) {
         String password = System.getenv(PASSWORD);
-        return new SourceSettings(
-                "install", url, username, password == null ? null : ProcessText.value(PASSWORD, password), null);
+        if (password != null && ProcessText.isDamaged(password)) {
+            throw new IllegalArgumentException(PASSWORD + ProcessText.ADVICE);
+        }
+        return new SourceSettings("install", url, username, password, null);
     }
 
     public String shownUrl() {

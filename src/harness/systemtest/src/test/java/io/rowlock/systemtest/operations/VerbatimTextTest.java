@@ -34,7 +34,7 @@ class VerbatimTextTest {
     private static final String SHELL_PASSWORD = "\"$(printf 'wq7$$L\\303\\2742')\"";
 
     @Test
-    void inTheLocaleC() throws SQLException {
+    void inTheLocaleOfTheLauncher() throws SQLException {
         assumeTrue(Target.current() == Target.ROWLOCK);
         try (PostgresServer postgres = PostgresServer.start(TestServers.freshHome("verbatim-postgres"));
                 RowlockProcess node = nodeOnTheBuildsJava(postgres);
@@ -55,6 +55,10 @@ class VerbatimTextTest {
             String create = "topic create verbatim --user admin -b " + node.bootstrap();
             CommandResult.of(shell("ROWLOCK_CLI_PASSWORD=" + SHELL_PASSWORD, create, node), "")
                     .expectSuccess();
+            CommandResult latin1 =
+                    CommandResult.of(shell("ROWLOCK_CLI_PASSWORD=\"$(printf 'L\\374')\"", create, node), "");
+            assertThat(latin1.exitCode()).isEqualTo(2);
+            assertThat(latin1.err()).contains("ROWLOCK_CLI_PASSWORD has characters that cannot be decoded");
             abandonTransaction(node, login, "id\nforged [audit] line");
 
             awaitLine(running, "id\\nforged [audit] line");
@@ -75,7 +79,7 @@ class VerbatimTextTest {
     }
 
     private static List<String> shell(String variable, String arguments, RowlockProcess node) {
-        String script = "export LC_ALL=C " + variable + "; exec \"$@\" " + arguments;
+        String script = "export LC_ALL=C.UTF-8 " + variable + "; exec \"$@\" " + arguments;
         return Stream.concat(Stream.of("sh", "-c", script, "sh"), node.commandLine().stream())
                 .toList();
     }

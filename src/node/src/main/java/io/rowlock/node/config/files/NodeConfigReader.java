@@ -194,8 +194,8 @@ public final class NodeConfigReader {
                 }
             }
             String text = value.getValue();
-            if (text != null && ProcessText.isDamaged(text)) {
-                warnings.add(key + ProcessText.ADVICE);
+            if (text != null) {
+                ProcessText.check(key, text);
             }
             String literal = Objects.requireNonNullElse(SecretValues.literal(key, config::getConfigValue), "");
             if (SecretValues.appliesTo(key) && literal.contains("${")) {

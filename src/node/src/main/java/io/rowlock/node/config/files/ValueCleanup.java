@@ -2,14 +2,11 @@ package io.rowlock.node.config.files;
 
 import io.rowlock.node.config.NodeKeys;
 import io.rowlock.node.config.ValueParser;
-import io.rowlock.ports.settings.ProcessText;
 import io.rowlock.ports.settings.SettingText;
 import io.smallrye.config.ConfigSourceInterceptor;
 import io.smallrye.config.ConfigSourceInterceptorContext;
 import io.smallrye.config.ConfigValue;
-import io.smallrye.config.EnvConfigSource;
 import io.smallrye.config.Priorities;
-import io.smallrye.config.SysPropConfigSource;
 import jakarta.annotation.Priority;
 import java.util.Objects;
 import java.util.regex.Matcher;
@@ -37,9 +34,6 @@ public final class ValueCleanup implements ConfigSourceInterceptor {
         if (found == null || found.getValue() == null || found.isDefault()) {
             return found;
         }
-        if (ProcessText.isDamaged(found.getValue()) && isOfProcess(found)) {
-            found = found.withValue(ProcessText.value(name, found.getValue()));
-        }
         String key = KnownKeys.withoutProfile(name);
         // DataDirectory needs the value as written.
         if (!KnownKeys.isRowlockOrQuarkus(key)
@@ -50,11 +44,6 @@ public final class ValueCleanup implements ConfigSourceInterceptor {
         }
         String value = clean(found.getValue());
         return found.withValue(PATH.matcher(key).find() ? expandHome(value) : value);
-    }
-
-    private static boolean isOfProcess(ConfigValue value) {
-        return EnvConfigSource.NAME.equals(value.getSourceName())
-                || SysPropConfigSource.NAME.equals(value.getSourceName());
     }
 
     static boolean isFreeText(String key) {

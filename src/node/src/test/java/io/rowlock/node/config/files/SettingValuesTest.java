@@ -45,6 +45,14 @@ class SettingValuesTest {
     }
 
     @Test
+    void rejectsAVariableThatJavaCouldNotDecode() {
+        node.environment.put("GENERATED", "s3cret\ufffd");
+        assertThatThrownBy(() -> node.read("quarkus.datasource.password=${GENERATED}"))
+                .hasMessageContainingAll("quarkus.datasource.password", "cannot be decoded", "LC_ALL=C.UTF-8")
+                .hasMessageNotContaining("s3cret");
+    }
+
+    @Test
     void aHashWithoutABlankOrInsideQuotesIsPartOfTheValue() {
         assertThat(node.read("rowlock.rack=row#3").settings().rack()).isEqualTo("row#3");
         assertThat(node.read("rowlock.rack=\"row #3\"").settings().rack()).isEqualTo("row #3");

@@ -112,7 +112,7 @@ public final class Terminal {
     /** Returns null for a variable that is unset or empty. */
     public @Nullable String variable(String name) {
         String value = environment.get(name);
-        return value == null || value.isEmpty() ? null : decoded(name, ProcessText.value(name, value));
+        return value == null || value.isEmpty() ? null : decoded(name, value);
     }
 
     private static String decoded(String subject, String text) {
