@@ -128,15 +128,15 @@ class SqlCommandTest {
     }
 
     @Test
-    void readsTimesAsPsqlDoes() {
+    void readsTimesAsPsqlDoes() throws SQLException {
         PostgresAccess admin = node.postgres();
         OutboxDatabase.run(admin, "CREATE ROLE " + table + " LOGIN PASSWORD 'secret'");
         String noon = "SELECT '01/02/2027 12:00'::timestamptz AT TIME ZONE 'UTC'";
 
-        assertThat(asRole("TZ=America/Lima", "SELECT source FROM pg_settings WHERE name = 'TimeZone'")
+        assertThat(asRole("TZ=America/Lima", "SELECT 'zone=' || current_setting('TimeZone')")
                         .expectSuccess()
                         .out())
-                .containsAnyOf("configuration file", "command line", "default");
+                .contains("zone=" + query("SHOW log_timezone"));
 
         OutboxDatabase.run(
                 admin,

@@ -1,7 +1,6 @@
 package io.rowlock.node.command.sql;
 
 import io.rowlock.admin.CommandException;
-import io.rowlock.node.command.sql.driver.DefaultZoneDriver;
 import io.rowlock.node.config.files.NodeConfigReader;
 import io.rowlock.postgres.EmbeddedLogin;
 import io.rowlock.postgres.EmbeddedPostgresException;
@@ -61,7 +60,7 @@ final class ClusterDatabase {
 
     Connection connect() {
         try {
-            Connection connection = JdbcHosts.connect(url, each -> DefaultZoneDriver.connect(each, properties));
+            Connection connection = JdbcHosts.connect(url, each -> Objects.requireNonNull(new Driver().connect(each, properties)));
             try (Statement statement = connection.createStatement()) {
                 statement.execute("SET search_path = " + SEARCH_PATH);
             }
