@@ -1,6 +1,5 @@
 package io.rowlock.ports;
 
-import io.rowlock.ports.SystemErrors.Kind;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -12,27 +11,24 @@ final class DiskErrors {
     /** A file system may need this much for its own structures when a file is created or extended. */
     private static final long OVERHEAD_BYTES = 64 << 10;
 
-    private final SystemErrors system;
-
-    DiskErrors(SystemErrors system) {
-        this.system = system;
-    }
+    /** Loads the class now, because a process without a free file descriptor may be unable to. */
+    private final SystemError tooManyOpenFiles = SystemError.TOO_MANY_OPEN_FILES;
 
     /**
      * Maps a failure to a specific exception. Creating, renaming and syncing a directory can also fail on a full disk.
      */
     IOException classify(IOException e) {
-        if (system.is(Kind.NO_SPACE, e)) {
+        if (SystemError.NO_SPACE.matches(e)) {
             return new DiskFullException(String.valueOf(e.getMessage()), e);
         }
-        if (system.is(Kind.TOO_MANY_OPEN_FILES, e)) {
+        if (tooManyOpenFiles.matches(e)) {
             return new TooManyOpenFilesException(String.valueOf(e.getMessage()), e);
         }
         return e;
     }
 
     /**
-     * Classifies a failure to add {@code bytes} to {@code path}. If the message is unknown, as on a translated Windows, the free
+     * Classifies a failure to add {@code bytes} to {@code path}. If the message is unknown, as under a locale that translates it, the free
      * space decides.
      */
     IOException classifyWrite(IOException e, Path path, long bytes) {
@@ -54,6 +50,6 @@ final class DiskErrors {
 
     /** Whether the file system does not implement the operation. */
     boolean isUnsupported(IOException e) {
-        return system.is(Kind.NOT_SUPPORTED, e);
+        return SystemError.NOT_SUPPORTED.matches(e);
     }
 }

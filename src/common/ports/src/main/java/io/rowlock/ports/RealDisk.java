@@ -35,7 +35,7 @@ public final class RealDisk implements Disk {
     private static final Pattern READ_BYTES = Pattern.compile("(?m)^read_bytes: (\\d+)$");
 
     private final String pageCacheId = bootId();
-    private final DiskErrors errors = new DiskErrors(SystemErrors.load());
+    private final DiskErrors errors = new DiskErrors();
     private final boolean isPrivate;
     private final SpaceReclaimer reclaimer;
 
@@ -220,7 +220,7 @@ public final class RealDisk implements Disk {
                 SharingViolations.move(from, to, RealDisk::rename);
             }
         } catch (IOException e) {
-            throw errors.classify(e);
+            throw errors.classifyWrite(e, to, 0);
         }
     }
 

@@ -46,7 +46,7 @@ class WindowsDiskTest {
                     .isInstanceOf(DiskFullException.class);
         }
         IOException other = new IOException("Datenfehler (CRC-Prüfung)");
-        assertThat(new DiskErrors(SystemErrors.load()).classifyWrite(other, root.resolve("file"), 100))
+        assertThat(new DiskErrors().classifyWrite(other, root.resolve("file"), 100))
                 .isSameAs(other);
     }
 

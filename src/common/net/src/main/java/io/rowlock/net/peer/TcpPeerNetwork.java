@@ -16,7 +16,7 @@ import io.rowlock.net.VertxInternals;
 import io.rowlock.net.tls.ClientTls;
 import io.rowlock.net.tls.TlsFailures;
 import io.rowlock.ports.Clock;
-import io.rowlock.ports.SystemErrors;
+import io.rowlock.ports.SystemError;
 import io.vertx.core.Vertx;
 import java.net.ConnectException;
 import java.net.InetAddress;
@@ -44,7 +44,6 @@ public final class TcpPeerNetwork implements PeerNetwork {
     private final HostNameResolver names;
     private final ConnectionResources shared;
     private final String clientId;
-    private final SystemErrors errors = SystemErrors.load();
 
     /**
      * Creates a network with its own limits, so that clients which exhaust the listeners' limits cannot stall
@@ -211,6 +210,6 @@ public final class TcpPeerNetwork implements PeerNetwork {
     private boolean isConnectionRefused(Throwable cause) {
         return cause instanceof ConnectException
                 && !(cause instanceof ConnectTimeoutException)
-                && errors.is(SystemErrors.Kind.CONNECTION_REFUSED, cause);
+                && SystemError.CONNECTION_REFUSED.matches(cause);
     }
 }
