@@ -72,7 +72,7 @@ class TopicCommandTest extends OnOneNode {
         assertThat(run("topic trim long --before 1 -p 0 --yes --json"))
                 .isEqualTo("[{\"partition\":0,\"oldStartOffset\":0,\"newStartOffset\":1}]\n");
         assertThat(run("consume long -e").lines()).containsExactlyInAnyOrder("1", "2", "other");
-        run("topic trim-prefix long --before 7d --yes");
+        run("topic trim long --before 7d --yes");
         assertThat(run("consume long -e").lines()).containsExactlyInAnyOrder("2", "other");
         assertThat(command().run("consume long -e -p 0 --from 1").err()).contains("Offset 1 has been deleted");
         assertThat(command().run("consume long -e -p 0 --from 2").err()).isEmpty();

@@ -115,11 +115,8 @@ final class RegistryEndpoint {
                 return "Bearer " + SaslConfig.readToken(Path.of(URI.create(tokenUrl)));
             }
             String entry = properties.getOrDefault(Connection.JAAS_CONFIG, "");
-            // The registry commands of 1.0.0 do not require the final semicolon.
-            Map<String, String> jaas = entry.isBlank()
-                    ? Map.of()
-                    : JaasEntry.parse(entry.strip().endsWith(";") ? entry : entry + ";")
-                            .options();
+            Map<String, String> jaas =
+                    entry.isBlank() ? Map.of() : JaasEntry.parse(entry).options();
             login = jaas.containsKey("password") ? jaas.get("username") + ":" + jaas.get("password") : null;
         }
         return login == null ? null : "Basic " + Base64.getEncoder().encodeToString(login.getBytes(UTF_8));

@@ -197,7 +197,7 @@ public final class TopicCommand extends ClientCommand {
         return runInterruptibly(session -> deletion.run(session, terminal, output(), confirmation));
     }
 
-    @Command(aliases = "trim-prefix", description = "Delete a topic's oldest records.")
+    @Command(description = "Delete a topic's oldest records.")
     int trim(
             @Parameters(paramLabel = "TOPIC", description = "The topic.") String topic,
             @Mixin TrimOptions trim,
