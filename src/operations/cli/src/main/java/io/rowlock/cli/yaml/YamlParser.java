@@ -33,6 +33,7 @@ public final class YamlParser {
 
     static final int DEPTH_MAX = 50;
 
+    private static final Pattern JSON = Pattern.compile("\\s*+\\{\\s*+\"");
     private static final String MERGE_KEY = "<<";
     private static final Pattern STANDARD_TAG = Pattern.compile("!|tag:yaml\\.org,2002:(str|int|float|bool|map|seq)");
 
@@ -53,7 +54,12 @@ public final class YamlParser {
         this.budget = budget;
         LoaderOptions options = new LoaderOptions();
         options.setCodePointLimit(YamlBudget.CHARS_MAX);
-        this.parser = new ParserImpl(new StreamReader(Tabs.normalize(source.text())), options);
+        this.parser = new ParserImpl(new StreamReader(withoutJsonTabs(source.text())), options);
+    }
+
+    /** SnakeYAML rejects a tab between tokens, which JSON allows. A JSON string cannot contain one. */
+    private static String withoutJsonTabs(String text) {
+        return JSON.matcher(text).lookingAt() ? text.replace('\t', ' ') : text;
     }
 
     /** Passes each document that is not empty to the reader. */

@@ -91,12 +91,10 @@ class DeclarationFilesTest {
                 CLEAN.replace("\n", "\r\n"),
                 CLEAN.replace("\n", "\r"),
                 CLEAN.replace("\n", "  \n").strip(),
-                CLEAN.replace("\n", "\t\n"),
-                CLEAN.replace("\n---", "\n\t\n---").replace("  partitions", "\t# why\n  partitions"),
                 "\ufeff" + TOPIC + "\ufeff---\n" + USER,
                 "%YAML 1.2\n---\n# only a comment\n---\n" + CLEAN + "...\n---\n",
                 "# " + "\ud83d\ude00".repeat(1_000) + "\n# x" + "\ud83d\ude00".repeat(1_000) + "\n" + CLEAN,
-                CLEAN.replace(" 12", "\t\"12\"")
+                CLEAN.replace(" 12", " \"12\"")
                         .replace("604800000", "'6.048e+08'")
                         .replace("1048576", "1.048576e+06"),
                 CLEAN.replace("604800000", "7d").replace("false", "off").replace("Read", "READ"),
@@ -141,6 +139,12 @@ class DeclarationFilesTest {
         assertThat(withoutLocations(read(content)))
                 .isEqualTo(withoutLocations(read(CLEAN)))
                 .contains("partitions=12", "value=604800000", "operation=WRITE", "producer_byte_rate=1048576.0");
+    }
+
+    @Test
+    void aTabThatTheParserRejectsIsNamed() {
+        assertThatThrownBy(() -> read(CLEAN.replace("  partitions", "\t# why\n  partitions")))
+                .hasMessageContainingAll("a.yaml:6:", "Replace the tabs with spaces");
     }
 
     @Test
