@@ -3,7 +3,6 @@ package io.rowlock.node.bucket;
 import java.io.IOException;
 import java.util.Arrays;
 import javax.net.ssl.SSLHandshakeException;
-import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.awscore.exception.AwsServiceException;
 import software.amazon.awssdk.core.exception.ApiCallTimeoutException;
 import software.amazon.awssdk.core.exception.SdkException;
@@ -26,62 +25,41 @@ final class S3Failures {
         return "";
     }
 
-    /**
-     * @param action such as "read KEY from"
-     * @param credentials null if the settings have the keys
-     */
-    static IOException describe(
-            String action,
-            String location,
-            SdkException failure,
-            BucketSettings settings,
-            CredentialChain.@Nullable Choice credentials) {
+    /** @param action such as "read KEY from" */
+    static IOException describe(String action, String location, SdkException failure, BucketSettings settings) {
         String start = "Cannot " + action + " " + location + ": ";
         if (failure instanceof AwsServiceException response) {
-            String keys = credentials == null
-                    ? SETTINGS + "access-key and secret-key"
-                    : "the credentials from " + credentials.source().label();
-            String skipped = credentials == null || credentials.skipped().isEmpty() || response.statusCode() != 403
-                    ? ""
-                    : ". The node uses " + keys + " until it restarts, because "
-                            + credentials.skipped().get(0);
+            String keys = settings.accessKey() == null
+                    ? "the credentials from AWS's credential chain"
+                    : SETTINGS + "access-key and secret-key";
             return new IOException(start
-                    + explain(response.statusCode(), codeOf(failure)).formatted(statusOf(response, settings), keys)
-                    + skipped);
+                    + explain(response.statusCode(), codeOf(failure)).formatted(statusOf(response, settings), keys));
         }
         return new IOException(start + explainWithoutResponse(failure));
     }
 
-    /** The server's response that has caused the failure, if any. */
-    static @Nullable AwsServiceException responseIn(@Nullable Throwable failure) {
-        if (failure instanceof AwsServiceException response) {
-            return response;
-        }
-        return failure == null ? null : responseIn(failure.getCause());
-    }
-
     /** The innermost cause, or a failed TLS handshake on the way to it. */
-    static Throwable rootOf(Throwable failure) {
+    private static Throwable rootOf(Throwable failure) {
         Throwable cause = failure.getCause();
         return cause == null || failure instanceof SSLHandshakeException ? failure : rootOf(cause);
     }
 
-    static String statusOf(AwsServiceException response, BucketSettings settings) {
+    private static String statusOf(AwsServiceException response, BucketSettings settings) {
         String code = codeOf(response);
         String text = code.isEmpty() ? null : response.awsErrorDetails().errorMessage();
         return ("HTTP " + response.statusCode() + " " + code).strip()
-                + (text == null || text.isBlank() ? "" : ": " + redact(text, settings));
+                + (text == null || text.isBlank() ? "" : ": " + redact(text, settings, TEXT_LENGTH_MAX));
     }
 
     /** The credential chain's secrets are unknown here, so JSON web tokens and long runs of a key's characters are removed too. */
-    static String redact(String message, BucketSettings settings) {
+    static String redact(String message, BucketSettings settings, int lengthMax) {
         String text = message;
         for (String key : Arrays.asList(settings.secretKey(), settings.accessKey())) {
             text = key == null ? text : text.replace(key, "***");
         }
         text = text.replaceAll("eyJ[\\w.-]+|[A-Z0-9]{20,}|[A-Za-z0-9+/=]{40,}", "***")
                 .replaceAll("\\p{C}", " ");
-        return text.substring(0, Math.min(text.length(), TEXT_LENGTH_MAX));
+        return text.substring(0, Math.min(text.length(), lengthMax));
     }
 
     /** Returns a format with places for the status and the credentials. A rejected upload may have no code. */

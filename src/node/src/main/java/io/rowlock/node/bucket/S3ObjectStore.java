@@ -458,8 +458,7 @@ final class S3ObjectStore implements ObjectStore {
                 action,
                 location() + (settings.endpoint() == null ? "" : " at " + settings.endpoint()),
                 failure,
-                settings,
-                credentials.choice());
+                settings);
     }
 
     private S3Client client() throws IOException {
