@@ -1,5 +1,6 @@
 package io.rowlock.postgres;
 
+import io.rowlock.ports.Backoff;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -21,7 +22,7 @@ public final class EmbeddedPostgres implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(EmbeddedPostgres.class.getName());
     private static final Duration START_LIMIT = Duration.ofMinutes(5);
     private static final Duration FIRST_PAUSE = Duration.ofMillis(100);
-    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(5);
+    private static final Backoff BACKOFF = new Backoff(FIRST_PAUSE.multipliedBy(2), Duration.ofSeconds(5));
 
     private final PostgresHome home;
     private final int port;
@@ -208,8 +209,7 @@ public final class EmbeddedPostgres implements AutoCloseable {
 
     /** Starts the server, and retries while {@code mayPass} accepts the failure. */
     private Postmaster started(Predicate<Exception> mayPass) throws IOException, InterruptedException {
-        Duration pause = FIRST_PAUSE;
-        while (true) {
+        for (int attempt = 1; ; attempt++) {
             try {
                 // Without a free file descriptor, a running server appears dead.
                 Postmaster alive = Postmaster.running(home);
@@ -224,7 +224,7 @@ public final class EmbeddedPostgres implements AutoCloseable {
                 if (e instanceof DataInUseException) {
                     Postmaster.stopUnlisted(home);
                 }
-                pause = pause.multipliedBy(2).compareTo(LONGEST_PAUSE) < 0 ? pause.multipliedBy(2) : LONGEST_PAUSE;
+                Duration pause = BACKOFF.pause(attempt);
                 LOG.log(
                         System.Logger.Level.ERROR,
                         "Starting the embedded PostgreSQL failed, next try in " + pause.toMillis() + " ms: "

@@ -10,6 +10,7 @@ import io.rowlock.broker.partition.PartitionView;
 import io.rowlock.broker.partition.storage.LogSnapshot;
 import io.rowlock.broker.partition.storage.PartitionKey;
 import io.rowlock.log.damage.LogDamage;
+import io.rowlock.ports.Backoff;
 import io.rowlock.ports.async.OutageLogger;
 import io.rowlock.ports.async.Stages;
 import java.nio.file.NoSuchFileException;
@@ -36,8 +37,8 @@ import java.util.stream.Collectors;
 public final class ReplicaRepairs implements DamageReports.Listener {
     private static final System.Logger LOG = System.getLogger(ReplicaRepairs.class.getName());
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
-    private static final Duration BACKOFF_MAX = Duration.ofSeconds(30);
-    private static final Duration LONG_BACKOFF_MAX = Duration.ofMinutes(10);
+    private static final Backoff BACKOFF = new Backoff(CHECK_INTERVAL, Duration.ofSeconds(30));
+    private static final Backoff LONG_BACKOFF = new Backoff(CHECK_INTERVAL, Duration.ofMinutes(10));
 
     /** An attempt reads the whole segment, so the next one also waits this many times as long as it took. */
     private static final int IDLE_FACTOR = 4;
@@ -59,7 +60,7 @@ public final class ReplicaRepairs implements DamageReports.Listener {
 
         volatile OffsetSpan droppable = OffsetSpan.NONE;
         long dueNanos;
-        long backoffNanos = CHECK_INTERVAL.toNanos() / 2;
+        int failures;
     }
 
     private final RepairContext node;
@@ -194,10 +195,11 @@ public final class ReplicaRepairs implements DamageReports.Listener {
         incident.obstacle = obstacle;
         incident.lost = lost;
         incident.named = lost.isEmpty() ? incident.named : lost;
-        incident.backoffNanos =
-                Math.min(2 * incident.backoffNanos, (lost.isEmpty() ? BACKOFF_MAX : LONG_BACKOFF_MAX).toNanos());
-        incident.dueNanos =
-                now + incident.backoffNanos + Math.min(IDLE_FACTOR * (now - beganNanos), LONG_BACKOFF_MAX.toNanos());
+        incident.failures++;
+        Duration pause = (lost.isEmpty() ? BACKOFF : LONG_BACKOFF).pause(incident.failures);
+        incident.dueNanos = now
+                + pause.toNanos()
+                + Math.min(IDLE_FACTOR * (now - beganNanos), LONG_BACKOFF.max().toNanos());
     }
 
     private synchronized void resolve(Key key, LogSnapshot log, SegmentRepair.Outcome outcome) {

@@ -5,14 +5,14 @@ import io.rowlock.admin.CommandException;
 import io.rowlock.admin.FactorChange;
 import io.rowlock.cli.terminal.Row;
 import io.rowlock.cli.terminal.Terminal;
+import io.rowlock.ports.Backoff;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
 
 /** Shows and completes a {@link FactorChange}. */
 public final class FactorMoves {
 
-    private static final Duration FIRST_PAUSE = Duration.ofMillis(100);
+    private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(100), MoveNotes.INTERVAL);
 
     private FactorMoves() {}
 
@@ -23,16 +23,14 @@ public final class FactorMoves {
     /** Returns when every partition has its replicas, and the new ones are in the ISR. */
     public static void complete(FactorChange change, Terminal terminal) {
         MoveNotes notes = new MoveNotes(terminal);
-        Duration pause = FIRST_PAUSE;
         try {
-            while (true) {
+            for (int polls = 1; ; polls++) {
                 FactorChange.Remainder left = notes.patiently(change::advance);
                 if (left.moves().isEmpty()) {
                     return;
                 }
                 notes.left(left.moves().size(), left.bytes(), left.nodesDown());
-                AdminSession.pause(pause);
-                pause = Collections.min(List.of(pause.multipliedBy(2), MoveNotes.INTERVAL));
+                AdminSession.pause(BACKOFF.pause(polls));
             }
         } catch (CommandException e) {
             if (e.reason() == CommandException.Reason.INTERRUPTED) {

@@ -15,6 +15,7 @@ import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.image.PartitionInfo;
 import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.cluster.loss.Loss;
+import io.rowlock.ports.Backoff;
 import io.rowlock.ports.GrowingTimeout;
 import io.rowlock.ports.async.OutageLogger;
 import io.rowlock.ports.async.Stages;
@@ -88,7 +89,7 @@ final class ManifestRound {
 
     /** @param copies the partitions that are being restored, and have no leaders yet */
     CompletionStage<Result> run(Map<PartitionId, PartitionIndex> copies) {
-        return poll(FIRST_POLL)
+        return poll(1)
                 .thenCompose(done -> cluster.metadata().catchUp())
                 .thenCompose(current -> storeLosses())
                 .thenCompose(current -> node.run(node.config().pools().control(), () -> write(copies)));
@@ -114,7 +115,7 @@ final class ManifestRound {
     }
 
     /** Queries the leaders until all have flushed. */
-    private CompletionStage<Void> poll(Duration pause) {
+    private CompletionStage<Void> poll(int attempt) {
         Set<Integer> leaders = new TreeSet<>();
         for (TopicInfo topic : node.image().topics()) {
             for (PartitionInfo info : topic.partitions()) {
@@ -128,11 +129,10 @@ final class ManifestRound {
             return CompletableFuture.completedFuture(null);
         }
         leaders.remove(PartitionInfo.NO_LEADER);
-        Duration next = Duration.ofNanos(
-                Math.min(2 * pause.toNanos(), node.within(POLL_MAX).toNanos()));
+        Duration pause = new Backoff(FIRST_POLL, node.within(POLL_MAX)).pause(attempt);
         return Stages.forEach(leaders, this::query)
                 .thenCompose(done -> node.pause(pause))
-                .thenCompose(over -> poll(next));
+                .thenCompose(over -> poll(attempt + 1));
     }
 
     private CompletionStage<Boolean> query(int leader) {

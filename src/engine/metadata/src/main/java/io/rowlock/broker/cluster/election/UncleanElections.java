@@ -14,6 +14,7 @@ import io.rowlock.broker.cluster.store.LeadershipStore;
 import io.rowlock.broker.config.BrokerSettings;
 import io.rowlock.broker.config.InvalidSettingException;
 import io.rowlock.broker.config.TopicSettings;
+import io.rowlock.ports.Backoff;
 import io.rowlock.ports.Clock;
 import io.rowlock.ports.Scheduler;
 import io.rowlock.ports.async.OutageLogger;
@@ -40,7 +41,7 @@ public final class UncleanElections implements MetadataCache.Listener {
     /** The first delay before a failed election is retried without a metadata change. */
     static final Duration INITIAL_BACKOFF = Duration.ofSeconds(1);
 
-    private static final Duration MAX_BACKOFF = Duration.ofSeconds(10);
+    private static final Backoff BACKOFF = new Backoff(INITIAL_BACKOFF, Duration.ofSeconds(10));
 
     private final Membership membership;
     private final LeadershipStore store;
@@ -51,7 +52,7 @@ public final class UncleanElections implements MetadataCache.Listener {
     /** Counts the check in progress and those requested since. The caller that raises it from 0 runs the check. */
     private final AtomicInteger pendingChecks = new AtomicInteger();
     /** This field and the next are used only by the pass in progress. */
-    private Duration backoff = INITIAL_BACKOFF;
+    private int incompletePasses;
 
     private Scheduler.@Nullable Timer retry;
 
@@ -137,9 +138,8 @@ public final class UncleanElections implements MetadataCache.Listener {
             if (earlier != null) {
                 earlier.cancel();
             }
-            retry = complete ? null : scheduler.schedule(backoff, UncleanElections.this::check);
-            Duration longer = backoff.multipliedBy(2);
-            backoff = complete ? INITIAL_BACKOFF : longer.compareTo(MAX_BACKOFF) < 0 ? longer : MAX_BACKOFF;
+            incompletePasses = complete ? 0 : incompletePasses + 1;
+            retry = complete ? null : scheduler.schedule(BACKOFF.pause(incompletePasses), UncleanElections.this::check);
             if (pendingChecks.addAndGet(-covered) != 0) {
                 new Pass(pendingChecks.get()).electNextBatch();
             }

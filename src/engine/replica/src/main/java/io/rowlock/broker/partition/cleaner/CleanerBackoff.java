@@ -3,9 +3,12 @@ package io.rowlock.broker.partition.cleaner;
 import io.rowlock.broker.partition.storage.PartitionKey;
 import io.rowlock.log.CorruptLogException;
 import io.rowlock.log.compaction.UncleanableLogException;
+import io.rowlock.ports.Backoff;
 import io.rowlock.ports.Clock;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -31,17 +34,12 @@ final class CleanerBackoff {
     private final Map<PartitionKey, Failure> failures = new ConcurrentHashMap<>();
 
     /** @param corrupt whether the log is corrupt, so that no setting helps */
-    private record Failure(Duration pause, long sinceNanos, boolean permanent, boolean corrupt, String reason) {}
+    private record Failure(int count, Duration pause, long sinceNanos, boolean permanent, boolean corrupt, String reason) {}
 
     /** @param firstPause the backoff after the first failure; every backoff is kept between 1 second and 10 minutes */
     CleanerBackoff(Clock clock, Supplier<Duration> firstPause) {
         this.clock = clock;
         this.firstPause = firstPause;
-    }
-
-    private static Duration bounded(Duration pause) {
-        Duration least = pause.compareTo(PAUSE_MIN) < 0 ? PAUSE_MIN : pause;
-        return least.compareTo(PAUSE_MAX) < 0 ? least : PAUSE_MAX;
     }
 
     /** Whether the log must not be compacted now. */
@@ -58,11 +56,10 @@ final class CleanerBackoff {
         Failure before = failures.get(key);
         boolean permanent = !isTransient(cause);
         boolean corrupt = cause instanceof CorruptLogException;
-        Duration pause = before == null
-                ? bounded(firstPause.get())
-                : bounded(before.pause().multipliedBy(2));
+        int count = before == null ? 1 : before.count() + 1;
+        Duration pause = new Backoff(Collections.max(List.of(firstPause.get(), PAUSE_MIN)), PAUSE_MAX).pause(count);
         String reason = Objects.requireNonNullElse(cause.getMessage(), cause.toString());
-        failures.put(key, new Failure(pause, clock.monotonicNanos(), permanent, corrupt, reason));
+        failures.put(key, new Failure(count, pause, clock.monotonicNanos(), permanent, corrupt, reason));
         if (permanent) {
             LOG.log(
                     System.Logger.Level.ERROR,
