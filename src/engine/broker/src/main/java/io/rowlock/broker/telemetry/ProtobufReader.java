@@ -2,61 +2,41 @@ package io.rowlock.broker.telemetry;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.google.protobuf.CodedInputStream;
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.WireFormat;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 
-/** Steps through the fields of one Protobuf message. It neither recurses nor allocates by a declared length. */
+/** Steps through the fields of one Protobuf message, without a schema. It does not recurse. */
 final class ProtobufReader {
 
-    private static final int VARINT = 0;
-    private static final int FIXED_64 = 1;
-    private static final int BYTES = 2;
-    private static final int FIXED_32 = 5;
-    private static final int TYPE_BITS = 3;
-
-    private final byte[] data;
-    private final int end;
-    private int position;
-    private int type;
-    private long field;
-
-    /** The current field's value, or the length of its bytes, which end at {@link #position}. */
+    private final CodedInputStream in;
+    private int tag;
     private long number;
+    private byte[] bytes = {};
 
     ProtobufReader(byte[] data) {
-        this(data, 0, data.length);
-    }
-
-    private ProtobufReader(byte[] data, int start, int end) {
-        this.data = data;
-        this.position = start;
-        this.end = end;
+        in = CodedInputStream.newInstance(data);
     }
 
     /** Moves to the next field. Returns false after the last one. */
     boolean next() throws IOException {
-        if (position == end) {
+        if (in.isAtEnd()) {
             return false;
         }
-        long tag = readVarint();
-        field = tag >>> TYPE_BITS;
-        type = (int) (tag & ((1 << TYPE_BITS) - 1));
-        if (field == 0) {
-            throw new IOException("a Protobuf field has the number 0");
-        }
-        switch (type) {
-            case VARINT -> number = readVarint();
-            case FIXED_64 ->
-                number = ByteBuffer.wrap(data).order(ByteOrder.LITTLE_ENDIAN).getLong(skip(Long.BYTES));
-            case FIXED_32 -> skip(Integer.BYTES);
-            case BYTES -> {
-                number = readVarint();
-                skip(number);
+        try {
+            tag = in.readTag();
+            switch (WireFormat.getTagWireType(tag)) {
+                case WireFormat.WIRETYPE_VARINT -> number = in.readInt64();
+                case WireFormat.WIRETYPE_FIXED64 -> number = in.readFixed64();
+                case WireFormat.WIRETYPE_FIXED32 -> number = in.readFixed32();
+                case WireFormat.WIRETYPE_LENGTH_DELIMITED -> bytes = in.readByteArray();
+                default -> throw unexpectedType();
             }
-            default -> throw new IOException("the Protobuf field " + field + " has the unknown wire type " + type);
+            return true;
+        } catch (InvalidProtocolBufferException e) {
+            throw new IOException("the Protobuf message is malformed: " + e.getMessage(), e);
         }
-        return true;
     }
 
     /** Moves to the next field with this number. Returns false if there is none. */
@@ -70,55 +50,38 @@ final class ProtobufReader {
     }
 
     boolean is(int wanted) {
-        return field == wanted;
+        return WireFormat.getTagFieldNumber(tag) == wanted;
     }
 
     long varint() throws IOException {
-        expect(VARINT);
+        expect(WireFormat.WIRETYPE_VARINT);
         return number;
     }
 
     long fixed64() throws IOException {
-        expect(FIXED_64);
+        expect(WireFormat.WIRETYPE_FIXED64);
         return number;
     }
 
     String string() throws IOException {
-        expect(BYTES);
-        return new String(data, position - (int) number, (int) number, UTF_8);
+        expect(WireFormat.WIRETYPE_LENGTH_DELIMITED);
+        return new String(bytes, UTF_8);
     }
 
     /** Returns a new reader of the current field's message. */
     ProtobufReader message() throws IOException {
-        expect(BYTES);
-        return new ProtobufReader(data, position - (int) number, position);
+        expect(WireFormat.WIRETYPE_LENGTH_DELIMITED);
+        return new ProtobufReader(bytes);
     }
 
-    private void expect(int expected) throws IOException {
-        if (type != expected) {
-            throw new IOException("the Protobuf field " + field + " has the wire type " + type + ", not " + expected);
+    private void expect(int type) throws IOException {
+        if (WireFormat.getTagWireType(tag) != type) {
+            throw unexpectedType();
         }
     }
 
-    /** Returns the position before the skipped bytes. */
-    private int skip(long count) throws IOException {
-        if (count < 0 || count > end - position) {
-            throw new IOException("a Protobuf message ends inside a field");
-        }
-        int start = position;
-        position += (int) count;
-        return start;
-    }
-
-    private long readVarint() throws IOException {
-        long value = 0;
-        for (int shift = 0; shift < Long.SIZE; shift += 7) {
-            byte next = data[skip(1)];
-            value |= (next & 0x7fL) << shift;
-            if (next >= 0) {
-                return value;
-            }
-        }
-        throw new IOException("a Protobuf varint has more than 10 bytes");
+    private IOException unexpectedType() {
+        return new IOException("the Protobuf field " + WireFormat.getTagFieldNumber(tag)
+                + " has the unexpected wire type " + WireFormat.getTagWireType(tag));
     }
 }
