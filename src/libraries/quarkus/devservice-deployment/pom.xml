@@ -36,6 +36,10 @@
       <artifactId>rowlock-postgres</artifactId>
     </dependency>
     <dependency>
+      <groupId>commons-io</groupId>
+      <artifactId>commons-io</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.quarkus</groupId>
       <artifactId>quarkus-datasource-deployment-spi</artifactId>
     </dependency>

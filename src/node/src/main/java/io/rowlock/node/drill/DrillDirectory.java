@@ -7,9 +7,8 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Stream;
+import org.apache.commons.io.file.PathUtils;
 
 /** The directory of a running drill. Closing it deletes the restored records and secrets, and keeps the node's log. */
 final class DrillDirectory implements AutoCloseable {
@@ -61,11 +60,7 @@ final class DrillDirectory implements AutoCloseable {
     private void empty() throws IOException {
         for (Path tree : List.of(root.resolve("data"), root.resolve("bucket"))) {
             if (Files.exists(tree)) {
-                try (Stream<Path> files = Files.walk(tree)) {
-                    for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                        Files.delete(file);
-                    }
-                }
+                PathUtils.deleteDirectory(tree);
             }
         }
     }
