@@ -27,7 +27,6 @@ public final class ValueParser {
 
     private static final Pattern RACK_MISTAKE = Pattern.compile("^[" + QUOTES + "]|\"$|\\$\\(|\\p{Cntrl}");
 
-
     private enum Flag {
         TRUE,
         FALSE

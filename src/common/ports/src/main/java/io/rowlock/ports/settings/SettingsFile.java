@@ -72,8 +72,9 @@ public record SettingsFile(Map<String, String> values, List<String> warnings) {
                 }
                 key = line.split("[\\s=:]", 2)[0];
             } else if (SETTING.matcher(line).matches()) {
-                throw new InvalidConfigException("Line " + i + " of " + path
-                        + " ends with a backslash, which makes the next setting part of its value: remove the backslash.");
+                throw new InvalidConfigException(
+                        "Line " + i + " of " + path
+                                + " ends with a backslash, which makes the next setting part of its value: remove the backslash.");
             }
             if (LONE_BACKSLASH.matcher(line).find()) {
                 String problem =

@@ -60,7 +60,8 @@ final class ClusterDatabase {
 
     Connection connect() {
         try {
-            Connection connection = JdbcHosts.connect(url, each -> Objects.requireNonNull(new Driver().connect(each, properties)));
+            Connection connection =
+                    JdbcHosts.connect(url, each -> Objects.requireNonNull(new Driver().connect(each, properties)));
             try (Statement statement = connection.createStatement()) {
                 statement.execute("SET search_path = " + SEARCH_PATH);
             }

@@ -200,7 +200,8 @@ public final class NodeConfigReader {
             String literal = Objects.requireNonNullElse(SecretValues.literal(key, config::getConfigValue), "");
             if (SecretValues.appliesTo(key) && literal.contains("${")) {
                 warnings.add(key + " is taken as written, including a ${...} that names no variable");
-            } else if (!SecretValues.appliesTo(key) && ESCAPED_DOLLAR.matcher(literal).find()) {
+            } else if (!SecretValues.appliesTo(key)
+                    && ESCAPED_DOLLAR.matcher(literal).find()) {
                 warnings.add(key + " has $$ or \\$, which is read as one $: write $$$$ for two");
             }
             boolean secret = SettingText.isSecret(key)

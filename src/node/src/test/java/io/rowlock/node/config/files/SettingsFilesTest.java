@@ -133,12 +133,7 @@ class SettingsFilesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "config/application.yaml",
-                "config/application.properties.txt",
-                "application.properties"
-            })
+    @ValueSource(strings = {"config/application.yaml", "config/application.properties.txt", "application.properties"})
     void namesAFileThatIsNotRead(String name) {
         assertThat(node.write(name, "rowlock.node-id=2").read().warnings())
                 .containsExactly(

@@ -106,9 +106,7 @@ class DeclarationFilesTest {
                         + asItem(USER));
         return Stream.concat(
                 texts.map(text -> text.getBytes(UTF_8)),
-                Stream.of(
-                        CLEAN.getBytes(UTF_16),
-                        ("\ufeff" + CLEAN.replace("\n", "\r\n")).getBytes(UTF_16LE)));
+                Stream.of(CLEAN.getBytes(UTF_16), ("\ufeff" + CLEAN.replace("\n", "\r\n")).getBytes(UTF_16LE)));
     }
 
     /** As kubectl prints a resource. */

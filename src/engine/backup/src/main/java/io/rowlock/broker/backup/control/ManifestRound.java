@@ -89,8 +89,7 @@ final class ManifestRound {
 
     /** @param copies the partitions that are being restored, and have no leaders yet */
     CompletionStage<Result> run(Map<PartitionId, PartitionIndex> copies) {
-        return poll(1)
-                .thenCompose(done -> cluster.metadata().catchUp())
+        return poll(1).thenCompose(done -> cluster.metadata().catchUp())
                 .thenCompose(current -> storeLosses())
                 .thenCompose(current -> node.run(node.config().pools().control(), () -> write(copies)));
     }

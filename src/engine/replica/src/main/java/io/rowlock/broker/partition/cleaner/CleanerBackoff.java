@@ -34,7 +34,8 @@ final class CleanerBackoff {
     private final Map<PartitionKey, Failure> failures = new ConcurrentHashMap<>();
 
     /** @param corrupt whether the log is corrupt, so that no setting helps */
-    private record Failure(int count, Duration pause, long sinceNanos, boolean permanent, boolean corrupt, String reason) {}
+    private record Failure(
+            int count, Duration pause, long sinceNanos, boolean permanent, boolean corrupt, String reason) {}
 
     /** @param firstPause the backoff after the first failure; every backoff is kept between 1 second and 10 minutes */
     CleanerBackoff(Clock clock, Supplier<Duration> firstPause) {
