@@ -152,7 +152,7 @@ class LinkCommandTest extends OnOneNode {
                         .err())
                 .contains("ignores these properties", "acks");
         assertThat(settings("stock", "value"))
-                .containsExactlyInAnyOrder(address(), "stock", "a\nb.*", "false", "1000000", "PLAINTEXT");
+                .containsExactlyInAnyOrder(address(), "stock", "a\nb.*", "false", "1048576", "PLAINTEXT");
         run("link alter stock --throttle off --reset group,no-acls,source-config");
         assertThat(settings("stock", "name")).containsExactly("bootstrap.servers", "topics");
         assertThat(fail(2, "link alter stock")).contains("nothing to change");

@@ -6,8 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rowlock.node.config.NodeSettings;
 import io.rowlock.ports.settings.InvalidConfigException;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -47,6 +45,14 @@ class SettingValuesTest {
     }
 
     @Test
+    void rejectsAVariableThatJavaCouldNotDecode() {
+        node.environment.put("GENERATED", "s3cret\ufffd");
+        assertThatThrownBy(() -> node.read("quarkus.datasource.password=${GENERATED}"))
+                .hasMessageContainingAll("quarkus.datasource.password", "cannot be decoded", "LC_ALL=C.UTF-8")
+                .hasMessageNotContaining("s3cret");
+    }
+
+    @Test
     void aHashWithoutABlankOrInsideQuotesIsPartOfTheValue() {
         assertThat(node.read("rowlock.rack=row#3").settings().rack()).isEqualTo("row#3");
         assertThat(node.read("rowlock.rack=\"row #3\"").settings().rack()).isEqualTo("row #3");
@@ -82,13 +88,15 @@ class SettingValuesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"~/rowlock-of-a-test", "\"data\"", "disk #2", "$HOME/data"})
-    void continuesWithADirectoryThatExistsUnderTheLiteralName(String value) throws IOException {
-        Files.createDirectories(root.resolve(value));
-        assertThat(node.read("rowlock.data-dir=" + value).settings().dataDir()).isEqualTo(Path.of(value));
+    void namesTheDataThatIsStoredUnderTheLiteralName(String value) {
+        node.write(value + "/meta.properties", "");
+        assertThatThrownBy(() -> node.read("rowlock.data-dir=" + value))
+                .isInstanceOf(InvalidConfigException.class)
+                .hasMessageContaining("a node's data in " + root.resolve(value));
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"2G", "2GB", "2Gi", "2GiB", "2gb", "2048Mi", "2147483648B"})
+    @ValueSource(strings = {"2G", "2GB", "2Gi", "2GiB", "2 gb", "2048Mi", "2147483648B"})
     void readsSizes(String size) {
         NodeSettings settings = node.read(
                         "rowlock.log.disk-reserve=" + size, "rowlock.broker.log.retention.bytes=" + size)
