@@ -84,12 +84,13 @@
   value: jdbc:postgresql://$(POSTGRESQL_HOST):$(POSTGRESQL_PORT)/$(POSTGRESQL_DATABASE){{ with .Values.postgresql.parameters }}?{{ . }}{{ end }}
 - name: QUARKUS_DATASOURCE_USERNAME
   {{- include "rowlock.fromSecret" (list . "username") | nindent 2 }}
-- name: QUARKUS_DATASOURCE_PASSWORD
-  {{- include "rowlock.fromSecret" (list . "password") | nindent 2 }}
 {{- if include "rowlock.mountsPassword" . }}
-# The kubelet updates this file when the secret changes. The image of release 1.0.0 reads only the variable above.
+# The kubelet updates this file when the secret changes.
 - name: ROWLOCK_DATABASE_PASSWORD_FILE
   value: /postgresql-login/password
+{{- else }}
+- name: QUARKUS_DATASOURCE_PASSWORD
+  {{- include "rowlock.fromSecret" (list . "password") | nindent 2 }}
 {{- end }}
 {{- end }}
 

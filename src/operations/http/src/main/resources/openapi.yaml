@@ -1587,7 +1587,7 @@ components:
       required: [state, retiringNodes, refusals, moves]
       properties:
         state:
-          description: It is upgrading until all nodes support it.
+          description: Only releases before 2.0 report upgrading.
           type: string
           enum: ['on', 'off', upgrading]
         retiringNodes:

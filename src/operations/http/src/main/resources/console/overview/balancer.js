@@ -30,7 +30,6 @@ export function balancerPage(scope) {
 /** @param {Api<'Balancer'>['state']} state */
 function stateNotice(state) {
   if (state === 'on') return notice('good', 'The balancer is on.')
-  if (state === 'upgrading') return notice('warning', 'The balancer waits until all nodes are upgraded.')
   return notice('warning', html`The balancer is off. To turn it on, run <code>rowlock cluster balancer on</code>.`)
 }
 

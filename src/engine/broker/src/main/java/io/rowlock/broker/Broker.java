@@ -226,7 +226,6 @@ public final class Broker {
         this.replication = new ReplicationAssembly(context, fetchSessionBytesMax);
         TelemetryAssembly telemetry = new TelemetryAssembly(context);
         this.stats = new NodeStats(
-                config.nodeId(),
                 metadata::image,
                 context.settings(),
                 context.peers(),

@@ -6,9 +6,6 @@ import static io.rowlock.broker.PeerLogins.send;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.rowlock.broker.cluster.feature.FeatureLevels;
-import io.rowlock.broker.cluster.feature.FeatureUpgrade;
-import io.rowlock.broker.cluster.feature.NodeFeatures;
 import io.rowlock.broker.cluster.image.Endpoint;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.memory.InMemoryMetadataStore;
@@ -16,11 +13,8 @@ import io.rowlock.broker.cluster.security.ClusterSecret;
 import io.rowlock.broker.cluster.security.ClusterSecrets;
 import io.rowlock.broker.cluster.store.NodeRegistration;
 import io.rowlock.broker.cluster.store.RegistrationResult.Registered;
-import io.rowlock.broker.gateway.Caller;
-import io.rowlock.broker.gateway.NodeUnavailableException;
 import io.rowlock.broker.partition.storage.Durability;
 import io.rowlock.broker.security.AuditLog;
-import io.rowlock.broker.security.Principal;
 import io.rowlock.broker.security.peer.AuthenticatedNetwork;
 import io.rowlock.broker.security.peer.PeerAuthenticator;
 import io.rowlock.broker.wire.RawClient;
@@ -37,7 +31,6 @@ import io.rowlock.protocol.message.ApiVersionsRequest;
 import io.rowlock.protocol.message.ApiVersionsResponse;
 import io.rowlock.protocol.message.FetchRequest;
 import io.rowlock.protocol.message.FetchRequest.ReplicaState;
-import io.rowlock.protocol.message.GatewayRequest;
 import io.rowlock.protocol.message.SaslAuthenticateRequest;
 import io.rowlock.protocol.message.SaslAuthenticateResponse;
 import io.rowlock.testkit.LoggedWarnings;
@@ -68,7 +61,6 @@ class PeerAuthenticationTest {
     private static final String HOST = "127.0.0.1";
     private static final Map<String, String> LONG_DEADLINE = Map.of("connection.authentication.timeout.ms", "120000");
     private static final Map<String, String> SHORT_DEADLINE = Map.of("connection.authentication.timeout.ms", "100");
-    private static final NodeFeatures OLD = new NodeFeatures(FeatureLevels.NONE, FeatureUpgrade.AUTO);
 
     @TempDir
     Path data;
@@ -87,20 +79,14 @@ class PeerAuthenticationTest {
     }
 
     /** Registers a node whose peer port is its id, and returns the metadata version. */
-    private long register(int id, NodeFeatures features) {
+    private long register(int id) {
         NodeRegistration node = new NodeRegistration(
                 id,
                 new UUID(id, id),
                 null,
                 Map.of("peer", new Endpoint(HOST, id, "PLAINTEXT")),
                 Duration.ofMinutes(10));
-        return ((Registered) Wait.result(store.register(node.with(features)))).version();
-    }
-
-    private static void assertServed(RawClient client) throws IOException {
-        client.send(ApiKey.API_VERSIONS, 0, 1, new ApiVersionsRequest());
-        assertThat(((ApiVersionsResponse) client.receive(ApiKey.API_VERSIONS, 0, 1)).errorCode())
-                .isZero();
+        return ((Registered) Wait.result(store.register(node))).version();
     }
 
     private static void assertNotServed(RawClient client) throws IOException {
@@ -170,60 +156,20 @@ class PeerAuthenticationTest {
     }
 
     @Test
-    void turningTheFeatureOnEndsOnlyUnauthenticatedConnections() throws IOException {
-        register(2, OLD);
-        try (BrokerInProcess broker = start(LONG_DEADLINE)) {
-            int port = broker.openPeerListener();
-            try (RawClient old = new RawClient(port);
-                    RawClient upgraded = PeerLogins.connect(port, 3, store)) {
-                assertServed(old);
-                broker.awaitServed(register(2, NodeFeatures.DEFAULT));
-                assertNotServed(old);
-                assertServed(upgraded);
-            }
-        }
-    }
-
-    @Test
-    void anOlderNodeNeitherSendsNorReceivesGatewayRequests() throws IOException {
-        register(2, OLD);
-        try (BrokerInProcess broker = start(LONG_DEADLINE);
-                RawClient old = new RawClient(broker.openPeerListener())) {
-            assertServed(old);
-            old.send(ApiKey.GATEWAY, 0, 2, new GatewayRequest());
-            assertThat(old.isClosedByPeer()).isTrue();
-
-            Caller caller = new Caller(Principal.ANONYMOUS, null);
-            assertThatThrownBy(() -> Wait.result(broker.gateway().send(2, caller, new ApiVersionsRequest(), (short) 0)))
-                    .hasCauseInstanceOf(NodeUnavailableException.class)
-                    .hasMessageContaining("Node 2 is unavailable: it runs an older release");
-        }
-    }
-
-    @Test
-    void idleConnectionsEndAtTheDeadlineOnceTheFeatureIsOn() throws IOException {
-        register(2, OLD);
-        try (BrokerInProcess broker = start(SHORT_DEADLINE)) {
-            int port = broker.openPeerListener();
-            try (RawClient earlier = new RawClient(port)) {
-                assertServed(earlier);
-                broker.awaitServed(register(2, NodeFeatures.DEFAULT));
-                assertThat(earlier.isClosedByPeer()).isTrue();
-            }
-            try (RawClient later = new RawClient(port)) {
-                assertThat(later.isClosedByPeer()).isTrue();
-            }
-            assertThat(audit.messages()).hasSize(2).allMatch(line -> line.contains("within 100 ms"));
+    void anIdleConnectionEndsAtTheDeadline() throws IOException {
+        try (BrokerInProcess broker = start(SHORT_DEADLINE);
+                RawClient idle = new RawClient(broker.openPeerListener())) {
+            assertThat(idle.isClosedByPeer()).isTrue();
+            assertThat(audit.messages()).singleElement().asString().contains("within 100 ms");
         }
     }
 
     @Test
     void aNodeWithAnOlderImageConnectsWithoutTheStore() throws IOException {
-        register(2, OLD);
         try (BrokerInProcess broker = start(LONG_DEADLINE)) {
             int port = broker.openPeerListener();
             MetadataImage before = PeerLogins.withPeerPort(PeerLogins.image(store), 1, port);
-            broker.awaitServed(register(2, NodeFeatures.DEFAULT));
+            broker.awaitServed(register(2));
 
             PeerConnection connection =
                     Wait.result(network(new TcpPeerNetwork(broker.vertx(), clock, 1 << 20, "node-3"), before)
@@ -236,19 +182,9 @@ class PeerAuthenticationTest {
     }
 
     @Test
-    void aNodeOfTheFirstReleaseIsNotChallenged() {
-        register(2, OLD);
-        ScriptedPeer peer = new ScriptedPeer(2);
-
-        assertThat(Wait.result(network(peer, PeerLogins.image(store)).connect(HOST, 2, LIMIT)))
-                .isSameAs(peer);
-        assertThat(peer.tokens).isEmpty();
-    }
-
-    @Test
     void aListenerMustProveItselfAndBeTheRegisteredNode() {
-        register(2, NodeFeatures.DEFAULT);
-        register(4, NodeFeatures.DEFAULT);
+        register(2);
+        register(4);
         Wait.result(store.updateEntries(entries -> {
             ClusterSecrets.storeIfAbsent(entries, ClusterSecret.generate());
             return true;

@@ -4,9 +4,6 @@ import static io.rowlock.broker.PeerLogins.hello;
 import static io.rowlock.broker.PeerLogins.proof;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rowlock.broker.cluster.feature.FeatureLevels;
-import io.rowlock.broker.cluster.feature.FeatureUpgrade;
-import io.rowlock.broker.cluster.feature.NodeFeatures;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.memory.InMemoryMetadataStore;
 import io.rowlock.broker.cluster.security.ClusterSecret;
@@ -77,9 +74,9 @@ class SecretRotationTest {
     }
 
     /** Registers a node that never responds, because it has no peer listener. */
-    private void registerSilentNode(NodeFeatures features) {
+    private void registerSilentNode() {
         NodeRegistration node = new NodeRegistration(2, new UUID(2, 2), null, Map.of(), Duration.ofMinutes(10));
-        Wait.result(store.register(node.with(features)));
+        Wait.result(store.register(node));
     }
 
     @Test
@@ -143,7 +140,7 @@ class SecretRotationTest {
         try (BrokerInProcess broker = start()) {
             step(broker, 0);
             ClusterSecrets prepared = secrets();
-            registerSilentNode(NodeFeatures.DEFAULT);
+            registerSilentNode();
 
             RotateClusterSecretResponse response = step(broker, 0);
 
@@ -166,15 +163,6 @@ class SecretRotationTest {
 
             assertThat(stages).containsExactly("SWITCHED", "COMPLETE", "PREPARED", "SWITCHED", "COMPLETE");
             assertThat(secrets().accepted()).doesNotContainAnyElementsOf(before);
-        }
-    }
-
-    @Test
-    void aNodeOfAnOlderReleasePreventsARotation() throws IOException {
-        registerSilentNode(new NodeFeatures(FeatureLevels.NONE, FeatureUpgrade.AUTO));
-        try (BrokerInProcess broker = start()) {
-            assertThat(step(broker, 0).errorMessage()).contains("rowlock.secret.rotation.version is off");
-            assertThat(secrets().other()).isNull();
         }
     }
 }

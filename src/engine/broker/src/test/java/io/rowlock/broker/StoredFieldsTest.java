@@ -296,7 +296,7 @@ class StoredFieldsTest {
                         nodeKey(),
                         fields(constant(NodeFeatures.class, "VALUE"), "brokerEpoch=9", "upgrade=AUTO", "feature=a=2")));
         NodeInfo node = new NodeInfo(1, 9, A, null, Map.of(), NodeState.ACTIVE);
-        assertThat(call(NodeFeatures.class, "of", node, entries)).isEqualTo(declared);
+        assertThat(NodeFeatures.of(node, entries)).isEqualTo(declared);
     }
 
     @Test

@@ -2,6 +2,8 @@ package io.rowlock.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rowlock.systemtest.process.RowlockProcess;
+import io.rowlock.systemtest.process.StoredLevels;
 import io.rowlock.systemtest.process.TestServers;
 import io.rowlock.testkit.tier.LongTier;
 import java.nio.file.Path;
@@ -25,8 +27,31 @@ class NodeTransactionV1Test extends TransactionContract {
 
     @Override
     TestServer start(Path home) {
-        Map<String, String> settings = Map.of("rowlock.feature-upgrade", "manual");
-        return withProtocolV1(TestServer.process(TestServers.node("contract-v1", settings)), UpgradeType.UPGRADE);
+        RowlockProcess node = TestServers.node("contract-v1", Map.of());
+        TestServer server = TestServer.process(node);
+        Runnable lowerLevel = () -> {
+            StoredLevels.forget(node, "transaction.version");
+            withProtocolV1(server, UpgradeType.UPGRADE);
+        };
+        lowerLevel.run();
+        return new TestServer() {
+            @Override
+            public String bootstrap() {
+                return server.bootstrap();
+            }
+
+            /** The node raises the level again when it registers. */
+            @Override
+            public void restart() {
+                server.restart();
+                lowerLevel.run();
+            }
+
+            @Override
+            public void close() {
+                server.close();
+            }
+        };
     }
 
     @Test

@@ -17,8 +17,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Runs the chart and the overlays on a real kubelet, with CoreDNS caching, while stock clients produce and consume. No record may be
@@ -227,9 +225,9 @@ class KubeletTest {
     }
 
     /** The user's overlay has 4 nodes, so one node has no Service of its own. */
-    @ParameterizedTest
-    @EnumSource(Release.class)
-    void anOverlayAppliesOverThatOfTheRelease(Release released) throws IOException {
+    @Test
+    void anOverlayAppliesOverThatOfThePreviousRelease() throws IOException {
+        Release released = Release.newest();
         String overlay = "kubernetes/overlays/three-nodes";
         try (Installation rowlock = new Installation(cluster, "overlay-" + released)) {
             rowlock.createPostgresSecret("rowlock-db");

@@ -122,7 +122,7 @@ final class ClusterFile {
                 new MetadataDelta(version, true, clusterId, nodes, topics, Set.of(), Map.of(), overrides, entries(in)));
     }
 
-    /** Entries fill the rest of the file. A file of release d81aebf ends before them. */
+    /** Entries fill the rest of the file. A file of release 0.0.1 ends before them. */
     private static MetadataEntries entries(DataInputStream in) throws IOException {
         Map<String, Map<List<String>, List<String>>> byKind = new HashMap<>();
         while (in.available() > 0) {

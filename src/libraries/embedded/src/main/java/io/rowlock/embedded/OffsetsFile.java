@@ -19,7 +19,7 @@ import java.util.List;
 
 /**
  * Stores committed offsets and transactions in one file, so that a decision and its offsets are atomic. The transactions
- * follow the offsets, and are absent in files of release d81aebf.
+ * follow the offsets, and are absent in files of release 0.0.1.
  */
 final class OffsetsFile {
 

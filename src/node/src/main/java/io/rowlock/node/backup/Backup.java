@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * A manifest with the content of its sections.
  *
  * @param manifest lists only the sections that were read
- * @param settings null if the backup lacks them, as those of release 18d862f0 do
+ * @param settings null if the backup lacks them, as those of release 1.0.0 do
  * @param losses what damaged objects have cost
  */
 record Backup(

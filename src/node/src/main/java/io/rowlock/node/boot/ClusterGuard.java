@@ -1,6 +1,7 @@
 package io.rowlock.node.boot;
 
 import io.rowlock.broker.cluster.backup.RestoreOrigin;
+import io.rowlock.broker.cluster.store.RegistrationResult;
 import io.rowlock.broker.cluster.store.TimelinePosition;
 import io.rowlock.log.check.LogFormats;
 import io.rowlock.log.directory.DirectoryOwner;
@@ -8,16 +9,18 @@ import io.rowlock.ports.Disk;
 import io.rowlock.postgres.EmbeddedPostgres;
 import io.rowlock.store.jdbc.DatabaseContents;
 import io.rowlock.store.metadata.ClusterRestore;
+import io.rowlock.store.metadata.OlderNodes;
 import io.rowlock.store.schema.SchemaMigration;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.SortedSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stops the start of a node whose database does not hold the cluster of its data directory, before anything is written to that
- * database. Only a new data directory may initialize an empty one.
+ * Stops the start of a node whose database does not hold the cluster of its data directory, or in which nodes run that are too
+ * old, before anything is written to that database. Only a new data directory may initialize an empty one.
  *
  * @param clusterId null if the directory names no cluster
  * @param used whether the directory belongs to a cluster: it names one, or it holds partitions
@@ -61,6 +64,10 @@ record ClusterGuard(Path directory, int nodeId, @Nullable String clusterId, bool
                     "A restore into the database is incomplete: repeat the command 'restore', and then start the nodes.");
         }
         check(database);
+        SortedSet<Integer> older = OlderNodes.running(connection, nodeId);
+        if (!older.isEmpty()) {
+            throw new StartupException(ExitCode.DATABASE, new RegistrationResult.OlderNodesRunning(older).advice());
+        }
         // The node would report empty logs, and a replica that lacks acknowledged records could be elected.
         if (!used && database.topics() > 0 && DatabaseContents.awaitsDirectoryOf(connection, nodeId)) {
             throw new StartupException(

@@ -65,4 +65,10 @@ public final class MembershipLogger implements Membership.Listener {
                         + " rowlock.node-id.");
         Quarkus.asyncExit(ExitCode.NODE_ID.code());
     }
+
+    @Override
+    public void onOlderNodesRunning(RegistrationResult.OlderNodesRunning older) {
+        LOG.log(System.Logger.Level.ERROR, "Node " + nodeId + " stops. " + older.advice());
+        Quarkus.asyncExit(ExitCode.DATABASE.code());
+    }
 }

@@ -1,6 +1,5 @@
 package io.rowlock.node.boot;
 
-import io.rowlock.broker.cluster.feature.Feature;
 import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.feature.NodeFeatures;
 import io.rowlock.broker.cluster.image.Endpoint;
@@ -95,13 +94,8 @@ final class MembershipStep implements Step {
                                     + unsupported.levels().byName()
                                     + ". Start the node with the release that the other nodes run.");
                 }
-                if (result instanceof RegistrationResult.SecurityDisabled) {
-                    throw new StartupException(
-                            ExitCode.CONFIGURATION,
-                            "Node " + settings.nodeId() + " has a secured listener, but the cluster's feature "
-                                    + Feature.SECURITY.featureName() + " is off. Run this release on all nodes with"
-                                    + " PLAINTEXT listeners first. If feature upgrades are manual, then run"
-                                    + " rowlock cluster features.");
+                if (result instanceof RegistrationResult.OlderNodesRunning older) {
+                    throw new StartupException(ExitCode.DATABASE, older.advice());
                 }
                 directory.markLossReported();
                 new DirectoryOwner(membership.registered().clusterId(), settings.nodeId(), directory.id())

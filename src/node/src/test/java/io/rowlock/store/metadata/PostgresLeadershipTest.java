@@ -6,6 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.agroal.api.AgroalDataSource;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
+import io.rowlock.broker.cluster.feature.FeatureLevels;
+import io.rowlock.broker.cluster.feature.FeatureUpgrade;
+import io.rowlock.broker.cluster.feature.NodeFeatures;
 import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.rules.LeaderIsolation;
 import io.rowlock.broker.cluster.store.BalancerContract;
@@ -29,6 +32,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -72,7 +76,23 @@ class PostgresLeadershipTest extends BalancerContract {
         assertThat(forsaken(Map.of(3, Set.of(4), 4, Set.of(3)))).isEmpty();
     }
 
-    /** Release d81aebf raises its broker epoch and declares no features. */
+    @Test
+    void olderNodesAreFoundBeforeTheMigration() throws SQLException {
+        NodeFeatures none = new NodeFeatures(FeatureLevels.NONE, FeatureUpgrade.AUTO);
+        for (int id = 1; id <= 3; id++) {
+            register(registration(id, new UUID(id, id), false).with(none));
+        }
+        Wait.result(store.releaseLease(3, epoch(3)));
+        try (Connection connection = dataSource.getConnection()) {
+            assertThat(OlderNodes.running(connection, 1)).containsExactly(2);
+
+            Wait.result(store.releaseLease(1, epoch(1)));
+            join(2);
+            assertThat(OlderNodes.running(connection, 1)).isEmpty();
+        }
+    }
+
+    /** Release 0.0.1 raises its broker epoch and declares no features. */
     @Test
     void theDatabaseRejectsARegistrationThatDeclaresNoFeatures() throws SQLException {
         join(1);

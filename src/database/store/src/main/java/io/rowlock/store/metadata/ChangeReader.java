@@ -49,7 +49,7 @@ final class ChangeReader {
         private final Set<String> entryKinds = new HashSet<>();
         private final Set<String> entryKeys = new HashSet<>();
 
-        /** Some version has changed entries without listing their keys, as those of release 1.0.0 do. */
+        /** Some version has changed entries without listing their keys, as {@code rowlock.confirm_access_rights} does. */
         private boolean lacksKeys;
 
         private boolean brokerConfigs;

@@ -17,7 +17,7 @@ import java.util.function.Function;
  * <p>PostgreSQL does not hand an updated row to its waiters in order, so a busy writer could starve the others. Writers therefore
  * queue for advisory locks first, which are granted in arrival order. A bulk writer passes a second queue before that one, so at
  * most one bulk transaction in the whole cluster is ahead of an election. The queues only schedule: the row lock alone provides
- * mutual exclusion, also with nodes of release d81aebf, which do not queue.
+ * mutual exclusion.
  *
  * <p>A bulk transaction that meets another session's row lock rolls back after 100 ms, and queues again.
  */

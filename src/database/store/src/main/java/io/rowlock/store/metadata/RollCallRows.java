@@ -17,7 +17,7 @@ import java.util.UUID;
 /** The table mapping of the roll call. Writers hold the cluster's lock. */
 final class RollCallRows {
 
-    /** A subquery for {@link #check}. It leaves out a node that has since registered with an older release. */
+    /** A subquery for {@link #check}. Like {@link #members}, it lists only nodes whose registration answers roll calls. */
     static final String CHECK = """
             (SELECT r.origin, r.wal_timeline, r.started_at, r.synchronous, r.waits_until, r.given_up, r.finding,
                  ARRAY(SELECT node_id FROM rowlock.node_lease

@@ -8,8 +8,6 @@ import io.rowlock.broker.cluster.balance.BalancerMove;
 import io.rowlock.broker.cluster.balance.BalancerState;
 import io.rowlock.broker.cluster.balance.Refusal;
 import io.rowlock.broker.cluster.demotion.Demotion;
-import io.rowlock.broker.cluster.feature.Feature;
-import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.NodeInfo;
 import io.rowlock.broker.cluster.membership.Membership;
@@ -33,8 +31,6 @@ import org.jspecify.annotations.Nullable;
  * over. Thread-safe.
  *
  * <p>It needs no lease of its own. The store commits a check only under this node's lease, and on top of the state that the check saw.
- *
- * <p>Nothing moves before the feature level is on, because nodes of an older release would fill a retiring node.
  */
 public final class Balancer {
 
@@ -90,8 +86,7 @@ public final class Balancer {
 
     /** Whether this node is the one that moves replicas. */
     public boolean isInCharge(MetadataImage image) {
-        return FeatureLevels.finalizedIn(image).isEnabled(Feature.BALANCER)
-                && nodeInCharge(image) == membership.nodeId();
+        return nodeInCharge(image) == membership.nodeId();
     }
 
     /** A node that keeps restarting would never run long enough to replace itself. */

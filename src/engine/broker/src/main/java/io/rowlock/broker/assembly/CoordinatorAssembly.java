@@ -4,7 +4,6 @@ import io.rowlock.broker.alert.AlertSink;
 import io.rowlock.broker.api.ProducerIdAllocator;
 import io.rowlock.broker.api.transaction.TransactionApis;
 import io.rowlock.broker.cluster.demotion.Demotion;
-import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.store.ProducerIdFloor;
 import io.rowlock.broker.config.BrokerSettings;
 import io.rowlock.broker.coordinator.slot.MetadataCoordinatorCluster;
@@ -110,8 +109,7 @@ public final class CoordinatorAssembly implements FeatureAssembly {
             if (!delta.nodes().isEmpty()
                     || !previous.entries()
                             .get(Demotion.STORED)
-                            .equals(next.entries().get(Demotion.STORED))
-                    || !FeatureLevels.finalizedIn(previous).equals(FeatureLevels.finalizedIn(next))) {
+                            .equals(next.entries().get(Demotion.STORED))) {
                 groups.onNodesChanged();
             }
             if (SubscribedTopics.haveChanged(previous, delta)) {

@@ -1,9 +1,5 @@
 package io.rowlock.broker.assembly;
 
-import io.rowlock.broker.cluster.feature.Feature;
-import io.rowlock.broker.cluster.feature.FeatureLevels;
-import io.rowlock.broker.cluster.image.MetadataDelta;
-import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.metrics.BrokerMetrics;
 import io.rowlock.broker.metrics.MetricSink;
 import io.rowlock.broker.partition.metrics.ReplicaMetrics;
@@ -15,7 +11,7 @@ import io.rowlock.log.file.WriteBackPacer;
 import io.rowlock.log.journal.Journal;
 import io.rowlock.log.journal.JournalStats;
 
-/** Connects the data directory's journal to the broker's threads, its feature level and its metrics. */
+/** Connects the data directory's journal to the broker's threads and its metrics. */
 final class JournalService {
 
     private final Journal journal;
@@ -47,14 +43,6 @@ final class JournalService {
 
     JournalCommitter committer() {
         return committer;
-    }
-
-    /** An older release would ignore the journal's entries. The feature level prevents it from starting. */
-    void apply(MetadataImage before, MetadataImage now, MetadataDelta delta) {
-        int version = FeatureLevels.finalizedIn(now).level(Feature.JOURNAL.featureName());
-        if (version > 0) {
-            journal.enable(version);
-        }
     }
 
     void read(MetricSink sink) {

@@ -246,7 +246,6 @@ public final class PartitionServices {
     /** Follows the metadata, which opens the partitions, and starts the background services. */
     public void start(MetadataCache metadata) {
         diskReserve.start();
-        metadata.addListener(journal::apply);
         metadata.addListener(partitions::apply);
         // It reports the logs that the partitions have just opened.
         metadata.addListener(recoveryReporter::apply);

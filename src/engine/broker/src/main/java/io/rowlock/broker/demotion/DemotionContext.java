@@ -1,8 +1,6 @@
 package io.rowlock.broker.demotion;
 
 import io.rowlock.broker.cluster.MetadataCache;
-import io.rowlock.broker.cluster.feature.Feature;
-import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.membership.Membership;
 import io.rowlock.broker.cluster.store.LeadershipStore;
@@ -42,10 +40,5 @@ public record DemotionContext(
 
     boolean isDiskSlow() {
         return probe.isSlow(settings().diskLatency());
-    }
-
-    /** A leader of release 18d862f0 would add a demoted node to the ISR again. */
-    boolean mayDemote() {
-        return FeatureLevels.finalizedIn(image()).isEnabled(Feature.RECOVERY);
     }
 }

@@ -1,8 +1,6 @@
 package io.rowlock.broker.demotion;
 
 import io.rowlock.broker.cluster.demotion.Demotion;
-import io.rowlock.broker.cluster.feature.Feature;
-import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -43,8 +41,6 @@ final class FullDiskCheck {
     private boolean mayDemote(MetadataImage image) {
         Demotion.Cause cause = Demotion.causeOf(image, node.id());
         return (cause == null || cause.compareTo(Demotion.Cause.FULL_DISK) < 0)
-                && node.mayDemote()
-                && FeatureLevels.finalizedIn(image).isEnabled(Feature.FULL_DISKS)
                 && image.nodes().stream()
                         .anyMatch(other -> other.id() != node.id() && Demotion.isHealthy(image, other.id()));
     }

@@ -63,7 +63,6 @@ final class RestartCounter implements MetadataCache.Listener {
         restarts.add(latest);
         int limit = node.settings().restarts();
         if (limit > 0
-                && node.mayDemote()
                 && restarts.stream()
                                 .filter(restart -> restart.node() == peer.id())
                                 .count()

@@ -3,7 +3,6 @@ package io.rowlock.broker.demotion;
 import io.rowlock.broker.alert.AlertKind;
 import io.rowlock.broker.alert.AlertSink;
 import io.rowlock.broker.cluster.demotion.Demotion;
-import io.rowlock.broker.cluster.feature.Feature;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.NodeInfo;
 import io.rowlock.ports.async.Stages;
@@ -84,13 +83,10 @@ final class SlowDiskReporter {
             awaitedVersion = 0;
         }
         List<Integer> peers = slow ? peers() : List.of();
-        if (peers.isEmpty() || !node.mayDemote()) {
+        if (peers.isEmpty()) {
             node.membership().suspendRenewals(false);
             asSlowAsPeers = false;
-            String reason = peers.isEmpty()
-                    ? "no other node is healthy"
-                    : "the feature " + Feature.RECOVERY.featureName() + " is off";
-            return settle(slow ? reason : null);
+            return settle(slow ? "no other node is healthy" : null);
         }
         return Stages.forEach(peers, peer -> send(peer, false))
                 .thenCompose(

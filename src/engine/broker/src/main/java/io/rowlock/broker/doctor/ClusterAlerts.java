@@ -133,7 +133,7 @@ public final class ClusterAlerts {
                 .toList();
     }
 
-    /** Release 960139fc stored one loss with the names of all topics of an election. */
+    /** Release 1.1.0 stored one loss with the names of all topics of an election. */
     private boolean isShown(Loss loss) {
         boolean namesTopics = loss.topic().isEmpty() && loss.origin().equals(Loss.ELECTION);
         return namesTopics ? image.topics().stream().allMatch(topic -> isShown(topic.name())) : isShown(loss.topic());
@@ -233,12 +233,7 @@ public final class ClusterAlerts {
                 .ofRetention(id, reading.retention())
                 .ifPresent(each -> add(AlertKind.CONFLICTING_SETTINGS, NO_NODE, each));
         checkBacklogs(id, reading);
-        List<StatsAlert> reported = reading.alerts();
-        if (reported == null) {
-            checkWithoutCauses(id, reading);
-            return;
-        }
-        for (StatsAlert alert : reported) {
+        for (StatsAlert alert : reading.alerts()) {
             // During a roll call, that error is from the restart before it.
             boolean outdated =
                     alert.kind().equals(AlertKind.LEASE_LOST.label()) && reports(reading, AlertKind.ROLL_CALL);
@@ -253,11 +248,6 @@ public final class ClusterAlerts {
     }
 
     private String shownMessage(StatsAlert alert) {
-        // Release 960139fc quotes records in the message itself.
-        int records = alert.message().indexOf(" First records: ");
-        if (records >= 0 && !mayRead.test(alert.topic())) {
-            return alert.message().substring(0, records);
-        }
         return alert.message()
                 + alert.details().stream()
                         .filter(each -> Stream.of(AlertSink.Right.values())
@@ -330,9 +320,7 @@ public final class ClusterAlerts {
     }
 
     private static boolean reports(NodeStats.Reading reading, AlertKind kind) {
-        List<StatsAlert> reported = reading.alerts();
-        return reported != null
-                && reported.stream().anyMatch(alert -> alert.kind().equals(kind.label()));
+        return reading.alerts().stream().anyMatch(alert -> alert.kind().equals(kind.label()));
     }
 
     private void checkBacklogs(int id, NodeStats.Reading reading) {
@@ -365,23 +353,6 @@ public final class ClusterAlerts {
                 LINK_LAG_SECONDS,
                 (name, lag) ->
                         add(AlertKind.LINK_DELAYED, id, "The link " + name + " is " + lag + " s behind its source."));
-    }
-
-    /** A node of release 18d862f0 reports only metrics. */
-    private void checkWithoutCauses(int id, NodeStats.Reading reading) {
-        atLeast(
-                reading,
-                BrokerMetrics.OUTBOX_FAILING,
-                1,
-                (name, failing) -> add(
-                        AlertKind.OUTBOX_FAILING,
-                        id,
-                        "Node " + id + " cannot relay the outbox " + name + ": see its log."));
-        atLeast(
-                reading,
-                BrokerMetrics.LINK_PROBLEMS,
-                1,
-                (name, count) -> add(AlertKind.LINK_PROBLEMS, id, "The link " + name + " has problems."));
     }
 
     private static void atLeast(

@@ -3,8 +3,6 @@ package io.rowlock.broker.erasure;
 import io.rowlock.broker.alert.AlertKind;
 import io.rowlock.broker.alert.AlertSink;
 import io.rowlock.broker.cluster.backup.BackupState;
-import io.rowlock.broker.cluster.feature.Feature;
-import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.cluster.store.ProducerIdFloor;
@@ -100,7 +98,6 @@ public final class ErasureCoordinator {
         long interval = node.intervalMillis();
         if (interval == 0
                 || node.image().firstActiveNode() != node.nodeId()
-                || !FeatureLevels.finalizedIn(node.image()).isEnabled(Feature.RECOVERY)
                 || Duration.ofNanos(node.clock().monotonicNanos() - createdNanos)
                                 .toMillis()
                         < Math.min(interval, INITIAL_DELAY_MILLIS)) {

@@ -1,7 +1,5 @@
 package io.rowlock.broker.gateway;
 
-import io.rowlock.broker.cluster.feature.Feature;
-import io.rowlock.broker.cluster.feature.NodeFeatures;
 import io.rowlock.broker.cluster.image.Endpoint;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.NodeInfo;
@@ -83,10 +81,6 @@ public final class RequestForwarder {
         NodeInfo node = now.node(nodeId);
         if (node == null || !node.isServing()) {
             throw unreachable(node == null ? "it is not registered" : "it is down");
-        }
-        // The release that authenticates peers is also the first one with the gateway.
-        if (!NodeFeatures.of(node, now).supported().isEnabled(Feature.SECURITY)) {
-            throw unreachable("it runs an older release, which serves no HTTP requests of other nodes; upgrade it");
         }
         PeerNetwork peers = network;
         Endpoint endpoint = node.endpoints().get("peer");

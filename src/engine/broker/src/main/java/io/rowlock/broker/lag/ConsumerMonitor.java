@@ -2,8 +2,6 @@ package io.rowlock.broker.lag;
 
 import io.rowlock.broker.alert.AlertSink;
 import io.rowlock.broker.cluster.MetadataAccess;
-import io.rowlock.broker.cluster.feature.Feature;
-import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.cluster.link.LinkedTopic;
@@ -94,8 +92,7 @@ public final class ConsumerMonitor {
 
     private CompletionStage<Void> run() {
         MetadataImage image = metadata.cache().image();
-        if (image.firstActiveNode() != nodeId
-                || !FeatureLevels.finalizedIn(image).isEnabled(Feature.CONSUMERS)) {
+        if (image.firstActiveNode() != nodeId) {
             forget();
             lastTopics = null;
             outage.succeeded();

@@ -2,8 +2,6 @@ package io.rowlock.broker.lag;
 
 import io.rowlock.broker.api.ApiHandler;
 import io.rowlock.broker.api.RequestContext;
-import io.rowlock.broker.cluster.feature.Feature;
-import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.consumer.ConsumerStatus;
@@ -38,9 +36,6 @@ public record DescribeConsumersHandler(ConsumerSurvey survey, Scheduler schedule
             reply.accept(failed(ErrorCode.TOPIC_AUTHORIZATION_FAILED, null));
         } else if (topic == null) {
             reply.accept(failed(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, null));
-        } else if (!FeatureLevels.finalizedIn(image).isEnabled(Feature.CONSUMERS)) {
-            reply.accept(failed(
-                    ErrorCode.UNSUPPORTED_VERSION, "the feature " + Feature.CONSUMERS.featureName() + " is off"));
         } else {
             Stages.limit(
                             Stages.call(() -> survey.run(List.of(topic), 0)).thenApply(Optional::of),

@@ -4,8 +4,6 @@ import io.rowlock.broker.alert.AlertKind;
 import io.rowlock.broker.alert.AlertSink;
 import io.rowlock.broker.cluster.backup.BackupProblem;
 import io.rowlock.broker.cluster.backup.BackupState;
-import io.rowlock.broker.cluster.feature.Feature;
-import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.config.BrokerSettings;
@@ -51,7 +49,6 @@ public final class NodeStats {
     private static final int ALERTS_PER_KIND_MAX = 100;
     private static final int ALERT_LENGTH_MAX = 2_000;
 
-    private final int nodeId;
     private final Supplier<MetadataImage> image;
     private final Supplier<BrokerSettings> settings;
     private final PeerRequests peers;
@@ -67,7 +64,6 @@ public final class NodeStats {
      * @param source writes this node's metrics. It may block briefly, and runs on {@code executor}
      */
     public NodeStats(
-            int nodeId,
             Supplier<MetadataImage> image,
             Supplier<BrokerSettings> settings,
             PeerRequests peers,
@@ -80,7 +76,6 @@ public final class NodeStats {
         this.clients = clients;
         this.alerts = alerts;
         this.traffic = traffic;
-        this.nodeId = nodeId;
         this.image = image;
         this.settings = settings;
         this.peers = peers;
@@ -150,10 +145,6 @@ public final class NodeStats {
     }
 
     private CompletionStage<Reading> send(int node, NodeStatsRequest request) {
-        if (node != nodeId && !FeatureLevels.finalizedIn(image.get()).isEnabled(Feature.SECURITY)) {
-            return CompletableFuture.failedFuture(
-                    new IllegalStateException("the feature " + Feature.SECURITY.featureName() + " is off"));
-        }
         return peers.send(node, ApiKey.NODE_STATS, request, NodeStatsResponse.class, TIMEOUT)
                 .thenApply(Reading::of);
     }
@@ -161,7 +152,7 @@ public final class NodeStats {
     /**
      * The metrics of one node. Topics are summed up.
      *
-     * @param alerts null unless they were requested, and the node's release reports them
+     * @param alerts empty unless they were requested
      */
     public record Reading(
             long timeMs,
@@ -169,7 +160,7 @@ public final class NodeStats {
             List<TrafficRate> traffic,
             List<WriterRate> writers,
             List<StatsClient> clients,
-            @Nullable List<StatsAlert> alerts,
+            List<StatsAlert> alerts,
             String retention) {
 
         private static Reading of(NodeStatsResponse response) {
@@ -179,7 +170,7 @@ public final class NodeStats {
                     response.traffic(),
                     response.writers(),
                     response.clients(),
-                    response.reportsAlerts() ? response.alerts() : null,
+                    response.alerts(),
                     response.retention());
         }
 

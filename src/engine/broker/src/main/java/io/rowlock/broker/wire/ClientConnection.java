@@ -104,9 +104,7 @@ final class ClientConnection implements RequestHandler {
                 ? new SaslSession(this, connection, Objects.requireNonNull(authenticator))
                 : null;
         this.authorizer = apis.authorizer().forConnection(connection.remoteAddress());
-        this.needsLogin = sasl != null
-                || (peer != null
-                        && Objects.requireNonNull(authenticator).peers().isRequired());
+        this.needsLogin = sasl != null || peer != null;
         if (needsLogin || security.tls() != null) {
             pendingLogins.add(close);
             connection.receiver().useSeparateMemory(bytes -> pendingLogins.charge(close, bytes));

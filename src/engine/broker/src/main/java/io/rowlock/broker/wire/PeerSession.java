@@ -23,9 +23,7 @@ import java.time.Duration;
 /**
  * The authentication state of a connection to the peer listener. Confined to the connection's event loop.
  *
- * <p>A connection may stay unauthenticated while the security feature is off, because nodes of release d81aebf cannot authenticate.
- * Once it is on, such a connection is closed at its next request or deadline. A Gateway request names a principal, so it always
- * needs authentication. After a rotation, a connection that has proved the old secret is closed at its next request.
+ * <p>After a rotation, a connection that has proved the old secret is closed at its next request.
  *
  * <p>A self-signed listener serves plaintext until all nodes can encrypt. Such a connection is then closed at its next request or
  * deadline too.
@@ -70,9 +68,7 @@ final class PeerSession {
         this.authenticator = authenticator;
         this.login = new PeerLogin(authenticator, selfSigned);
         this.timeout = timeout;
-        if (authenticator.isRequired()) {
-            connection.limitFrames(SaslSession.MAX_FRAME_BYTES);
-        }
+        connection.limitFrames(SaslSession.MAX_FRAME_BYTES);
         this.deadline = connection.scheduler().schedule(timeout, this::onDeadline);
     }
 
@@ -92,15 +88,12 @@ final class PeerSession {
                 throw new MalformedMessageException("the connection was authenticated with a replaced cluster secret");
             }
             short api = Headers.apiKeyId(exchange.frame());
-            if (api == ApiKey.SASL_AUTHENTICATE.id()) {
-                authenticate(exchange);
-            } else if (authenticator.isRequired() || api == ApiKey.GATEWAY.id()) {
+            if (api != ApiKey.SASL_AUTHENTICATE.id()) {
                 throw new MalformedMessageException(
                         "API " + api + " was requested without authentication. This listener serves"
                                 + " only the nodes of the cluster");
-            } else {
-                return false;
             }
+            authenticate(exchange);
         } catch (MalformedMessageException | IndexOutOfBoundsException e) {
             fail(String.valueOf(e.getMessage()));
             connection.close();
@@ -146,8 +139,7 @@ final class PeerSession {
      * @throws MalformedMessageException if an authenticated node fetches in the name of another
      */
     void requireOwnNodeId(ApiMessage request) {
-        if (login.isComplete()
-                && request instanceof FetchRequest fetch
+        if (request instanceof FetchRequest fetch
                 && fetch.replicaState().replicaId() >= 0
                 && fetch.replicaState().replicaId() != login.nodeId()) {
             String reason = "node " + login.nodeId() + " sent a Fetch with replica id "
@@ -160,7 +152,7 @@ final class PeerSession {
     private void onDeadline() {
         if (failed || (login.isComplete() && login.lacksEncryption())) {
             connection.close();
-        } else if (!login.isComplete() && authenticator.isRequired()) {
+        } else if (!login.isComplete()) {
             fail("authentication did not complete within " + timeout.toMillis() + " ms");
             connection.close();
         } else {

@@ -3,6 +3,7 @@ package io.rowlock.broker.doctor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.broker.alert.AlertKind;
+import io.rowlock.broker.alert.AlertSink;
 import io.rowlock.broker.cluster.image.Endpoint;
 import io.rowlock.broker.cluster.image.MetadataDelta;
 import io.rowlock.broker.cluster.image.MetadataImage;
@@ -14,6 +15,7 @@ import io.rowlock.broker.metrics.Metric;
 import io.rowlock.broker.stats.NodeStats;
 import io.rowlock.protocol.message.NodeStatsResponse;
 import io.rowlock.protocol.message.NodeStatsResponse.StatsAlert;
+import io.rowlock.protocol.message.NodeStatsResponse.StatsDetail;
 import io.rowlock.testkit.project.ProjectLayout;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -41,13 +43,17 @@ class ClusterAlertsTest {
 
     @ParameterizedTest
     @CsvSource({"true, Held. First records: secret", "false, Held."})
-    void onlyAReaderSeesTheRecordsThatAnEarlierReleaseQuotes(boolean mayRead, String shown) {
+    void onlyAReaderSeesTheRecordsThatAnAlertQuotes(boolean mayRead, String shown) {
         ClusterAlerts alerts =
                 new ClusterAlerts(MetadataImage.EMPTY, topic -> true, topic -> mayRead, (type, name) -> true);
         StatsAlert held = new StatsAlert()
                 .setKind(AlertKind.INBOX_KEYS_HELD.label())
                 .setTopic("t")
-                .setMessage("Held. First records: secret");
+                .setMessage("Held.")
+                .setDetails(List.of(new StatsDetail()
+                        .setRight(AlertSink.Right.READ_TOPIC.name())
+                        .setResource("t")
+                        .setText("First records: secret")));
 
         alerts.addNode(1, new NodeStats.Reading(0, List.of(), List.of(), List.of(), List.of(), List.of(held), ""));
 

@@ -2,8 +2,6 @@ package io.rowlock.broker.telemetry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rowlock.broker.cluster.feature.Feature;
-import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.security.sasl.SaslBroker;
 import io.rowlock.broker.wire.RawClient;
 import io.rowlock.protocol.ApiKey;
@@ -26,7 +24,6 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.apache.kafka.common.compress.Compression;
@@ -171,18 +168,12 @@ class TelemetryApisTest {
     }
 
     @Test
-    void subscriptionsAreLimitedAndNeedTheFeatureLevel() throws IOException {
+    void subscriptionsAreLimited() throws IOException {
         for (int i = 0; i < Subscriptions.MAX_COUNT; i++) {
             assertThat(alter("s" + i, "metrics=a")).isEmpty();
         }
         assertThat(alter("one more", "metrics=a")).startsWith("POLICY_VIOLATION");
         assertThat(alter("s0", "metrics=b")).isEmpty();
-
-        broker.update(entries -> {
-            entries.update(FeatureLevels.FINALIZED, Map.of(), Set.of(List.of(Feature.CLIENT_METRICS.featureName())));
-            return true;
-        });
-        assertThat(alter("s0", "metrics=c")).contains("rowlock.client.metrics.version=1");
     }
 
     @ParameterizedTest

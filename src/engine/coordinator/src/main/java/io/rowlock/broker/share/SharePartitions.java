@@ -147,7 +147,7 @@ public final class SharePartitions {
                 settings.deliveryCountLimit(),
                 settings.maxRecordLocks(),
                 settings.renewEnabled(),
-                environment.deadLetters().isEnabled(settings.deadLetters()),
+                settings.deadLetters().hasTopic(),
                 settings.retryBackoff());
     }
 

@@ -1,7 +1,5 @@
 package io.rowlock.broker.transaction;
 
-import io.rowlock.broker.cluster.feature.Feature;
-import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.store.SeenWriteSequences;
@@ -62,7 +60,6 @@ public final class TransactionService implements TransactionCommands, Transactio
             Executor scans) {}
 
     private final ToIntFunction<String> coordinatorOf;
-    private final Supplier<MetadataImage> image;
     private final TransactionRepair repair;
     private final TransactionCalls calls;
     private final TransactionCoordinator coordinator;
@@ -71,7 +68,7 @@ public final class TransactionService implements TransactionCommands, Transactio
     public TransactionService(
             TransactionSettings settings, Dependencies node, Clock clock, Scheduler scheduler, RandomSource random) {
         this.coordinatorOf = node.coordinatorOf();
-        this.image = node.image();
+        Supplier<MetadataImage> image = node.image();
         RestoreGuard guard = new RestoreGuard(node.nodeId(), image, node.catchUp(), node.peers(), node.sequences());
         this.repair = new TransactionRepair(
                 node.partitions(), node.store().transactions(), guard, node.scans(), clock, scheduler);
@@ -96,10 +93,6 @@ public final class TransactionService implements TransactionCommands, Transactio
                 scheduler);
     }
 
-    public static boolean isEnabled(MetadataImage image) {
-        return FeatureLevels.finalizedIn(image).isEnabled(Feature.TRANSACTIONS);
-    }
-
     public TransactionCoordinator coordinator() {
         return coordinator;
     }
@@ -111,11 +104,7 @@ public final class TransactionService implements TransactionCommands, Transactio
     @Override
     public void submit(
             String transactionalId, TransactionCommand command, Executor host, Consumer<TransactionResult> callback) {
-        if (isEnabled(image.get())) {
-            coordinator.submit(transactionalId, command, host, callback);
-        } else {
-            callback.accept(TransactionResult.failure(ErrorCode.UNSUPPORTED_VERSION));
-        }
+        coordinator.submit(transactionalId, command, host, callback);
     }
 
     private CompletionStage<Result> submitHere(String transactionalId, TransactionCommand command) {
@@ -134,9 +123,7 @@ public final class TransactionService implements TransactionCommands, Transactio
             String transactionalId, long producerId, short epoch, @Nullable PartitionId partition, boolean add) {
         int target = coordinatorOf.applyAsInt(transactionalId);
         ErrorCode error;
-        if (!isEnabled(image.get())) {
-            error = ErrorCode.UNSUPPORTED_VERSION;
-        } else if (!WriteValidator.isValidGroupId(transactionalId)) {
+        if (!WriteValidator.isValidGroupId(transactionalId)) {
             error = ErrorCode.INVALID_REQUEST;
         } else if (target == SlotHolder.NO_NODE) {
             error = ErrorCode.COORDINATOR_NOT_AVAILABLE;

@@ -104,8 +104,6 @@ final class CoordinatorFixture {
     /** Whether the node may take slots from nodes with an expired lease. */
     boolean mayFence = true;
 
-    boolean maySplit;
-
     final PollHints hints = new PollHints();
     /** Whether the node is isolated from the store. */
     boolean isolated;
@@ -574,11 +572,6 @@ final class CoordinatorFixture {
 
     /** This node's view of the cluster. Nodes that a test registers separately are not coordinators. */
     private final class Known implements CoordinatorCluster {
-
-        @Override
-        public boolean maySplitSlots() {
-            return maySplit;
-        }
 
         @Override
         public boolean slotsMayHaveChanged() {

@@ -31,7 +31,7 @@ class CoordinatorLargeClusterTest {
     }
 
     @Test
-    void everyNodeCoordinatesOnceAllSupportTheSplitAndNoGroupRebalances() {
+    void everyNodeCoordinatesAfterTheSplitAndNoGroupRebalances() {
         nodes.forEach(node -> node.shards(3));
         first.start();
         Map<String, MemberClaim> members = new LinkedHashMap<>();
@@ -41,12 +41,10 @@ class CoordinatorLargeClusterTest {
             members.put(group, member);
             first.commit(group, member, 7);
         }
-        nodes.subList(1, nodes.size()).forEach(CoordinatorFixture::begin);
-        pass(1);
         assertThat(first.holders()).hasSize(64);
 
-        nodes.forEach(node -> node.maySplit = true);
-        pass(3);
+        nodes.subList(1, nodes.size()).forEach(CoordinatorFixture::begin);
+        pass(4);
 
         assertThat(first.holders()).hasSize(256);
         assertThat(Set.copyOf(first.holders())).hasSize(nodes.size());

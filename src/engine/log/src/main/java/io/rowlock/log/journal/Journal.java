@@ -62,12 +62,10 @@ public final class Journal {
     /** Written under this object's monitor. */
     private volatile int openBatches;
 
-    private volatile boolean enabled;
-    private volatile int inFlightMax = 1;
     private volatile Set<SegmentFile> bypassed = Set.of();
 
     /**
-     * Creates an empty journal that accepts no appends until {@link #enable}.
+     * Creates an empty journal.
      *
      * @param directory whose earlier journal is replayed already
      * @param diskReserveBytes the disk space that the journal must leave free
@@ -93,25 +91,11 @@ public final class Journal {
         return new Journal(environment, directory, JournalConfig.OFF, 0, Runnable::run);
     }
 
-    /**
-     * Starts accepting appends, unless the config turns the journal off.
-     *
-     * @param version the format that every release that may open the data directory can replay. Version 2 adds
-     *     overlapping groups and a separate directory
-     */
-    public void enable(int version) {
-        inFlightMax = version >= 2 ? IN_FLIGHT_MAX : 1;
-        enabled = config.bytes() > 0 && version >= (directory.isSeparate() ? 2 : 1);
-    }
-
-    /** The number of commits that can make progress at once. */
-    public int inFlightMax() {
-        return inFlightMax;
-    }
-
     /** Whether a write of this size belongs in the journal. */
     public boolean accepts(SegmentFile file, int bytes) {
-        return enabled && bytes <= Math.min(config.appendBytesMax(), config.groupBytes()) && !bypassed.contains(file);
+        return config.bytes() > 0
+                && bytes <= Math.min(config.appendBytesMax(), config.groupBytes())
+                && !bypassed.contains(file);
     }
 
     /** Accepts no writes to these files, until the next call. Their logs sync them instead. */
@@ -197,7 +181,7 @@ public final class Journal {
                     boolean sameFile = ring.continuesCurrent(group.size());
                     // Only groups of one file overlap. Otherwise a crash could leave the newer file as the only one
                     // with groups, and a replay could not tell that the older one lacks some.
-                    oldest = inFlight.size() < (sameFile ? inFlightMax : 1) ? null : inFlight.peek();
+                    oldest = inFlight.size() < (sameFile ? IN_FLIGHT_MAX : 1) ? null : inFlight.peek();
                     if (oldest == null) {
                         sealed = seal(group, sameFile ? Objects.requireNonNull(ring.current()) : ring.nextFile());
                     }

@@ -7,7 +7,7 @@ import java.io.IOException;
 
 /**
  * Confirms that a segment whose batch headers say it has expired holds no newer record. A header can understate its records'
- * timestamps: release d81aebf stored headers unchecked, and a plausible header of a compressed batch is still trusted.
+ * timestamps: release 0.0.1 stored headers unchecked, and a plausible header of a compressed batch is still trusted.
  *
  * <p>The check reads the records, unless the file's last write has itself expired and happened while batches were validated.
  * That exception is the steady state, so retention does not read everything once more. Serves one retention check of one log.

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 
 /**
  * An empty file in the data directory whose modification time says since when record timestamps are validated. Older segments
- * may be from release d81aebf, which trusted every batch header. Losing the file only makes {@link ExpiryCheck} read more.
+ * may be from release 0.0.1, which trusted every batch header. Losing the file only makes {@link ExpiryCheck} read more.
  */
 public final class TimestampValidationMarker {
 

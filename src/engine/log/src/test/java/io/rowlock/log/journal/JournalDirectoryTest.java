@@ -104,12 +104,4 @@ class JournalDirectoryTest {
         assertThatThrownBy(() -> start(ROOT, ROOT.resolve("journal")))
                 .hasMessageContaining("inside the data directory");
     }
-
-    @Test
-    void version1DoesNotUseIt() throws IOException {
-        JournaledNode node = start(ROOT, VOLUME);
-        node.journal.enable(1);
-
-        assertThat(appendThree(node)).isFalse();
-    }
 }

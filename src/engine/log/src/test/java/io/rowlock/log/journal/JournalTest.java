@@ -321,17 +321,6 @@ class JournalTest {
     }
 
     @Test
-    void groupsDoNotOverlapInVersion1() throws IOException {
-        PartitionLog log = warmLog(0);
-        node.journal.enable(1);
-        GroupWrite first = seal(log);
-
-        seal(log);
-
-        assertThat(first.commit().isDone()).isTrue();
-    }
-
-    @Test
     void replaysOnARealDiskAndLeavesNoFile(@TempDir Path root) throws IOException {
         Disk real = new RealDisk();
         node = new JournaledNode(real, root, random, 100);

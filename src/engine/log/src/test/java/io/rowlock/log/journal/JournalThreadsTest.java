@@ -54,7 +54,6 @@ class JournalThreadsTest {
         for (int round = 0; round < POWER_LOSSES; round++) {
             JournaledNode node = new JournaledNode(disk, ROOT, seeds.split(), 100);
             Journal journal = node.directory.configureJournal(JournaledNode.CONFIG, 0, threads);
-            journal.enable(2);
             List<Callable<PartitionLog>> work = owners.stream()
                     .<Callable<PartitionLog>>map(owner -> () -> owner.verifyAndAppend(node))
                     .toList();

@@ -52,7 +52,6 @@ final class JournaledNode {
         environment = new LogEnvironment(disk, new SimClock(), random, new FileHandleCache(openFiles));
         directory = LogDirectory.open(environment, root, journalDirectory);
         journal = directory.configureJournal(CONFIG, 0, upkeep::add);
-        journal.enable(2);
     }
 
     static TopicPartition partition(int index) {

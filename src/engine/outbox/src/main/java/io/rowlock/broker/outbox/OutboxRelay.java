@@ -3,8 +3,6 @@ package io.rowlock.broker.outbox;
 import io.rowlock.broker.alert.AlertKind;
 import io.rowlock.broker.alert.AlertSink;
 import io.rowlock.broker.cluster.backup.RestoreOrigin;
-import io.rowlock.broker.cluster.feature.Feature;
-import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.NodeInfo;
 import io.rowlock.broker.cluster.image.TopicInfo;
@@ -140,9 +138,7 @@ public final class OutboxRelay {
             source.reconnect();
         }
         RelaySession current = session;
-        boolean mayRelay = !last
-                && FeatureLevels.finalizedIn(environment.image().get()).isEnabled(Feature.OUTBOX)
-                && !environment.isolated().getAsBoolean();
+        boolean mayRelay = !last && !environment.isolated().getAsBoolean();
         if (mayRelay) {
             return current == null ? claim() : round(current);
         }

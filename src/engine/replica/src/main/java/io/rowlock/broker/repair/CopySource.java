@@ -27,9 +27,6 @@ sealed interface CopySource {
     record Replica(RepairContext node, Partition partition, int id) implements CopySource {
         @Override
         public CompletionStage<RepairReadResponse> read(long offset, long until) {
-            if (!node.isFeatureEnabled()) {
-                return CompletableFuture.failedFuture(new IOException(RepairContext.FEATURE_DISABLED));
-            }
             RepairReadRequest request = new RepairReadRequest()
                     .setTopicId(partition.key().topicId())
                     .setPartition(partition.key().index())

@@ -1,7 +1,5 @@
 package io.rowlock.broker.repair;
 
-import io.rowlock.broker.cluster.feature.Feature;
-import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.PartitionInfo;
 import io.rowlock.broker.cluster.image.TopicInfo;
@@ -31,12 +29,6 @@ public record RepairContext(
         Executor thread,
         Clock clock,
         Scheduler scheduler) {
-    static final String FEATURE_DISABLED = "the feature " + Feature.RECOVERY.featureName() + " is not enabled yet";
-
-    /** Until then, a node may run a release that knows neither RepairRead, nor losses, nor the swap of a whole log. */
-    boolean isFeatureEnabled() {
-        return FeatureLevels.finalizedIn(image.get()).isEnabled(Feature.RECOVERY);
-    }
 
     PartitionInfo assignment(Partition partition) throws IOException {
         TopicInfo topic = image.get().topic(partition.key().topicId());

@@ -160,7 +160,6 @@ final class SegmentRepair {
     }
 
     private CompletionStage<Outcome> writePatch(CompactionInput input, List<CopySource> order, long addedBytes) {
-        require(lost.isEmpty() || node.isFeatureEnabled(), RepairContext.FEATURE_DISABLED);
         int segment = input.view().segmentIndexOf(baseOffset);
         require(segment < input.view().segmentCount() - 1, "the log has changed meanwhile");
         SegmentPatch patch = new SegmentPatch(partition, input.view(), order, compacted, node.thread());
@@ -202,7 +201,6 @@ final class SegmentRepair {
                 require(!dryRun.sourceEndsAfter(damageEnd) || !hasSafeGaps(dryRun, source), lagOf(source));
                 return CompletableFuture.completedFuture(Outcome.NO_COPY);
             }
-            require(node.isFeatureEnabled(), RepairContext.FEATURE_DISABLED);
             return access.closeSegment(Long.MAX_VALUE)
                     .thenCompose(done -> access.withSegments(input -> writeLog(source, input, dryRun.bytes())))
                     .thenApply(done -> repaired("the whole log of " + source));

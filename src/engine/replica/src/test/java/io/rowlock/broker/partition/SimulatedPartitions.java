@@ -176,7 +176,6 @@ public final class SimulatedPartitions {
         };
         LogDirectory opened = LogDirectory.open(new LogEnvironment(disk, clock, random), ROOT);
         Journal journal = opened.configureJournal(journalConfig, diskReserveBytes, Runnable::run);
-        journal.enable(2);
         JournalCommitter committer =
                 new JournalCommitter(journal, task -> journalThread.execute(task), clock, scheduler, nanos -> {});
         PartitionLogManager logs = new PartitionLogManager(

@@ -2,8 +2,8 @@ package io.rowlock.broker.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rowlock.broker.cluster.feature.Feature;
 import io.rowlock.broker.cluster.feature.FeatureLevels;
+import io.rowlock.broker.cluster.feature.FeatureRules;
 import io.rowlock.broker.cluster.image.EntryEditor;
 import io.rowlock.broker.cluster.memory.InMemoryMetadataStore;
 import io.rowlock.broker.security.OrphanedRights.Author;
@@ -42,9 +42,7 @@ class OrphanedRightsTest {
     @BeforeEach
     void createBob() {
         run(entries -> {
-            for (Feature feature : List.of(Feature.SECURITY, Feature.DECLARATIONS, Feature.SAFE_DEFAULTS)) {
-                entries.update(FeatureLevels.FINALIZED, Map.of(List.of(feature.featureName()), List.of("1")), Set.of());
-            }
+            FeatureRules.raise(entries, FeatureLevels.SUPPORTED);
             return true;
         });
         assertThat(create(Author.NONE)).isEmpty();

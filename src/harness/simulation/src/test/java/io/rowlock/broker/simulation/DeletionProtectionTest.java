@@ -3,8 +3,6 @@ package io.rowlock.broker.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.broker.api.configs.ResourceTypes;
-import io.rowlock.broker.cluster.feature.Feature;
-import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.store.DeleteTopicResult;
 import io.rowlock.broker.config.topic.DeletionProtection;
 import io.rowlock.protocol.ErrorCode;
@@ -68,17 +66,6 @@ class DeletionProtectionTest {
         protect(site, false);
         site.advance(3);
         assertThat(site.read(ORDERS)).hasSize(4);
-    }
-
-    @Test
-    void itWaitsUntilAllNodesKnowIt() {
-        start(Map.of());
-        Wait.result(site.store().updateEntries(entries -> {
-            entries.update(FeatureLevels.FINALIZED, Map.of(), Set.of(List.of(Feature.RECOVERY.featureName())));
-            return true;
-        }));
-        site.advance(1);
-        assertThat(site.alter(ORDERS, DeletionProtection.NAME, "true")).isEqualTo(ErrorCode.INVALID_CONFIG);
     }
 
     @Test

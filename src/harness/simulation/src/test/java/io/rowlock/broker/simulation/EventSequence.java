@@ -122,8 +122,8 @@ public final class EventSequence {
     }
 
     private void upgrade() {
-        update(entries ->
-                entries.update(FeatureLevels.FINALIZED, Map.of(), Set.of(List.of(Feature.RECOVERY.featureName()))));
+        update(entries -> entries.update(
+                FeatureLevels.FINALIZED, Map.of(), Set.of(List.of(Feature.SAFE_DEFAULTS.featureName()))));
         application.work(site);
         site.node.stop();
         site.await(() -> site.node, () -> !site.node.isUp());

@@ -1,8 +1,5 @@
 package io.rowlock.broker.simulation;
 
-import io.rowlock.broker.cluster.feature.Feature;
-import io.rowlock.broker.cluster.feature.FeatureLevels;
-import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.PartitionInfo;
 import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.cluster.loss.Loss;
@@ -87,12 +84,9 @@ public final class PermittedLosses {
         }
     }
 
-    /** Until all nodes have registered, a new cluster may only log its losses. */
     private boolean isReported(int partition) {
-        MetadataImage image = cluster.image();
-        return !FeatureLevels.finalizedIn(image).isEnabled(Feature.RECOVERY)
-                || Loss.in(image).stream()
-                        .anyMatch(loss -> loss.origin().equals(Loss.ELECTION) && names(loss, partition));
+        return Loss.in(cluster.image()).stream()
+                .anyMatch(loss -> loss.origin().equals(Loss.ELECTION) && names(loss, partition));
     }
 
     private boolean names(Loss loss, int partition) {

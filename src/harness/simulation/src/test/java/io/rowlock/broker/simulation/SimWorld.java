@@ -20,7 +20,7 @@ public final class SimWorld {
     private static final boolean STORY = Boolean.getBoolean("rowlock.simulation.story");
 
     public static final int CLIENT_PORT = 9092;
-    static final int PEER_PORT = 9093;
+    public static final int PEER_PORT = 9093;
     public static final Duration LEASE_TTL = Duration.ofSeconds(2);
     private static final Duration NETWORK_DELAY_MAX = Duration.ofMillis(8);
     private static final int WITH_GROUPS_PER_MILLE = 300;

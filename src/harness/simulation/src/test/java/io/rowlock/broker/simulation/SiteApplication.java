@@ -3,8 +3,6 @@ package io.rowlock.broker.simulation;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rowlock.broker.cluster.feature.Feature;
-import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.image.GroupOverrides;
 import io.rowlock.broker.cluster.state.ClusterEvent;
 import io.rowlock.broker.cluster.state.Effect;
@@ -178,10 +176,8 @@ final class SiteApplication {
     private void pay(SimSite site) {
         enqueuePayments(site);
         site.await(() -> database, () -> database.isEmpty() && table.values().contains(sequence));
-        if (FeatureLevels.finalizedIn(site.image()).isEnabled(Feature.RECOVERY)) {
-            site.await(() -> inbox.effects, () -> inbox.effects.contains(sequence) && inbox.isEmpty());
-            offered.addAll(site.read(PAYMENTS));
-        }
+        site.await(() -> inbox.effects, () -> inbox.effects.contains(sequence) && inbox.isEmpty());
+        offered.addAll(site.read(PAYMENTS));
         long position = database.positions
                 .getOrDefault(PAYMENTS, new SimOutbox.Position(0, 0))
                 .nextOffset();

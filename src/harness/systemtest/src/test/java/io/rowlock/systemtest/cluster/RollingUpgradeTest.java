@@ -6,7 +6,6 @@ import io.rowlock.systemtest.Clients;
 import io.rowlock.systemtest.Cluster;
 import io.rowlock.systemtest.ClusterWork;
 import io.rowlock.systemtest.NodeHttp;
-import io.rowlock.systemtest.RawRequests;
 import io.rowlock.systemtest.Transactions;
 import io.rowlock.systemtest.process.CommandResult;
 import io.rowlock.systemtest.process.KafkaTool;
@@ -19,29 +18,21 @@ import io.rowlock.testkit.wait.Wait;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import org.apache.kafka.clients.producer.Producer;
-import org.apache.kafka.common.KafkaException;
-import org.apache.kafka.common.message.InitProducerIdRequestData;
-import org.apache.kafka.common.protocol.ApiKeys;
-import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.requests.InitProducerIdRequest;
-import org.apache.kafka.common.requests.InitProducerIdResponse;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Tests a rolling upgrade from each release. Three nodes are upgraded one at a time while producers and a group use them.
+ * Tests a rolling upgrade from the previous release. Three nodes are upgraded one at a time while producers and a group use them.
  * No client operation fails, and the history checker finds no lost, duplicated or reordered record and no commit that
  * went back. No feature level changes while a node of the release is registered.
  */
 @SafetyTier
 class RollingUpgradeTest {
     private static final List<List<Integer>> REPLICAS = List.of(List.of(1, 2, 3), List.of(2, 3, 1), List.of(3, 1, 2));
-    private static final String FEATURE = "rowlock.topic.config.version=1";
+    private static final String NEWEST_LEVEL = "rowlock.defaults.version=1";
     private static final String TRANSACTIONS = "transaction.version=2";
     private static final Map<String, String> TOPIC_SETTINGS = Map.of("min.insync.replicas", "2");
 
@@ -56,19 +47,16 @@ class RollingUpgradeTest {
         cluster.stop();
     }
 
-    @ParameterizedTest
-    @MethodSource("io.rowlock.systemtest.release.ReleasedNode#ofThisTier")
+    @Test
     @Timeout(1800)
-    void nodesAreUpgradedRestartedAndRolledBackUnderLoad(Release release) throws Exception {
+    void nodesAreUpgradedRestartedAndRolledBackUnderLoad() throws Exception {
+        Release release = Release.newest();
         cluster.start(() -> ReleasedNode.jar(release));
         Path released = ReleasedNode.jar(release);
         topic = Clients.topic(cluster, "upgraded", REPLICAS, TOPIC_SETTINGS);
-        boolean hasFeatures = release.isAtLeast(Release.SECOND);
-        List<String> releasedLevels = hasFeatures ? awaitAllFeatures() : List.of();
+        List<String> releasedLevels = awaitAllFeatures();
         try (ClusterWork work = new ClusterWork(cluster, topic, REPLICAS.size(), cluster.groupOf(1), 2)) {
-            assertThat(historyTables()).hasSize(hasFeatures ? 2 : 1);
             restart(1, current, work);
-            assertThat(historyTables()).hasSize(2);
 
             // An old node restarts on the migrated database, after a controlled shutdown and after a crash.
             restart(2, released, work);
@@ -84,11 +72,7 @@ class RollingUpgradeTest {
 
             restart(3, current, work);
             assertThat(featureLevels()).isEqualTo(releasedLevels);
-            if (hasFeatures) {
-                finishWithFeaturesOn(released, work);
-            } else {
-                finishAndTurnFeaturesOn(released, work);
-            }
+            finish(released, work);
             work.finish();
         }
     }
@@ -97,8 +81,8 @@ class RollingUpgradeTest {
         return Wait.await("the features are on").until(this::featureLevels, levels -> levels.contains(TRANSACTIONS));
     }
 
-    /** Transactions span both versions, and each version replays the journal that the other one left. */
-    private void finishWithFeaturesOn(Path released, ClusterWork work) {
+    /** Transactions span both versions, and each version replays the journal that the other one left. The last node raises the levels. */
+    private void finish(Path released, ClusterWork work) {
         commitTransaction();
         cluster.node(3).kill();
         start(3, released, work);
@@ -106,47 +90,15 @@ class RollingUpgradeTest {
         start(1, current, work);
         restart(3, current, work);
         commitTransaction();
-    }
 
-    /** Transactions turn on only after the last node, and the first release cannot start from then on. */
-    private void finishAndTurnFeaturesOn(Path released, ClusterWork work) {
-        // The tool may choose the old node, which does not serve the API.
-        assertThat(upgradeFeature(FEATURE))
-                .containsAnyOf("Nodes [1] do not support it", "does not support UPDATE_FEATURES");
-        assertTransactionsAreOff();
-
-        cluster.node(1).set("rowlock.feature-upgrade", "manual");
-        restart(1, current, work);
-        assertThat(featureLevels()).isEmpty();
-        assertThat(upgradeFeature(FEATURE)).contains("was upgraded to 1");
-        assertThat(featureLevels()).containsExactly(FEATURE);
-        assertTransactionsAreOff();
-        assertThat(upgradeFeature(TRANSACTIONS)).contains("was upgraded to 2");
-        commitTransaction();
-
+        assertThat(featureLevels()).contains(NEWEST_LEVEL);
         assertRollbackIsRejected(2, released);
         start(2, current, work);
     }
 
-    /** Node 2 runs the new version. */
-    private void assertTransactionsAreOff() {
-        InitProducerIdRequest request = new InitProducerIdRequest.Builder(new InitProducerIdRequestData()
-                        .setTransactionalId("early")
-                        .setTransactionTimeoutMs(60_000))
-                .build((short) 4);
-        try (RawRequests requests = new RawRequests(cluster.node(2))) {
-            assertThat(requests.ask(ApiKeys.INIT_PRODUCER_ID, request, InitProducerIdResponse.class)
-                            .error())
-                    .isEqualTo(Errors.UNSUPPORTED_VERSION);
-        }
-    }
-
     private void commitTransaction() {
-        // The tool may return before the other nodes have applied the level.
         String created = Clients.topic(cluster, "transactional", REPLICAS, TOPIC_SETTINGS);
-        try (Producer<byte[], byte[]> producer = Wait.await("transactions are on")
-                .ignoreException(KafkaException.class)
-                .until(() -> Transactions.producer(cluster, created), Objects::nonNull)) {
+        try (Producer<byte[], byte[]> producer = Transactions.producer(cluster, created)) {
             Transactions.commit(producer, created, "committed");
         }
         Transactions.awaitCommitted(cluster, created, "committed");
@@ -158,8 +110,7 @@ class RollingUpgradeTest {
         node.useJar(released);
         CommandResult result = node.run();
         assertThat(result.exitCode()).isEqualTo(4);
-        assertThat(result.out() + result.err())
-                .contains("Node " + id + " runs a release that does not support", FEATURE);
+        assertThat(result.out() + result.err()).contains("does not support the cluster's feature levels", NEWEST_LEVEL);
         assertThat(KafkaTool.run(
                                 "org.apache.kafka.tools.ClusterTool",
                                 "unregister",
@@ -171,23 +122,8 @@ class RollingUpgradeTest {
                 .contains("Broker " + id + " is no longer registered");
     }
 
-    private String upgradeFeature(String feature) {
-        CommandResult result = KafkaTool.run(
-                "org.apache.kafka.tools.FeatureCommand",
-                "--bootstrap-server",
-                cluster.bootstrap(),
-                "upgrade",
-                "--feature",
-                feature);
-        return result.out() + result.err();
-    }
-
     private List<String> featureLevels() {
         return cluster.queryText("SELECT feature || '=' || level FROM rowlock.v_features ORDER BY feature");
-    }
-
-    private List<String> historyTables() {
-        return cluster.queryText("SELECT tablename FROM pg_tables WHERE tablename LIKE 'flyway_schema_history%'");
     }
 
     private void restart(int id, Path jar, ClusterWork work) {

@@ -10,6 +10,7 @@ import io.rowlock.systemtest.OutputOnFailure;
 import io.rowlock.systemtest.Scraped;
 import io.rowlock.systemtest.Target;
 import io.rowlock.systemtest.process.RowlockProcess;
+import io.rowlock.systemtest.process.StoredLevels;
 import io.rowlock.systemtest.process.TestServers;
 import io.rowlock.testkit.tier.LongTier;
 import io.rowlock.testkit.wait.Wait;
@@ -39,8 +40,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @LongTier
 class TransactionOperationsTest {
 
-    private static final RowlockProcess node =
-            TestServers.node("transaction-operations", Map.of("rowlock.feature-upgrade", "manual"));
+    private static final RowlockProcess node = TestServers.node("transaction-operations", Map.of());
 
     @RegisterExtension
     static final OutputOnFailure OUTPUT = new OutputOnFailure(node);
@@ -49,6 +49,7 @@ class TransactionOperationsTest {
     static void start() {
         assumeTrue(Target.current() == Target.ROWLOCK);
         node.start();
+        StoredLevels.forget(node, "transaction.version");
     }
 
     @AfterAll

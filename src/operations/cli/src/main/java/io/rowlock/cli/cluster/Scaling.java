@@ -107,11 +107,6 @@ final class Scaling {
                             + (down.isEmpty() ? "" : " while the nodes " + down + " are down") + ". " + e.getMessage(),
                     e);
         }
-        if (BalancerStatus.describe(session, false).state().equals("upgrading")) {
-            throw CommandException.failed(
-                    "Cannot remove nodes during an upgrade, while rowlock.balancer.version is off."
-                            + " Finish the upgrade first, or use rowlock cluster drain.");
-        }
     }
 
     /** Two polls must agree, because a topic that was placed just before the nodes began to retire may be committed later. */

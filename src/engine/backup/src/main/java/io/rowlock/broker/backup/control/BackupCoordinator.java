@@ -16,8 +16,6 @@ import io.rowlock.broker.cluster.backup.DeletedRecords;
 import io.rowlock.broker.cluster.backup.ManifestAdoption;
 import io.rowlock.broker.cluster.backup.ManifestId;
 import io.rowlock.broker.cluster.backup.RestoreOrigin;
-import io.rowlock.broker.cluster.feature.Feature;
-import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.image.EntryEditor;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.PartitionId;
@@ -120,8 +118,7 @@ public final class BackupCoordinator {
                     AlertKind.BACKUP_PROBLEM,
                     "",
                     "The backup is overdue. Check the log and rowlock.object-storage.url of node "
-                            + image.firstActiveNode() + ", and that the feature " + Feature.OBJECT_STORAGE.featureName()
-                            + " is on.");
+                            + image.firstActiveNode() + ".");
         }
         if (image.firstActiveNode() == cluster.nodeId()) {
             collector.report(alerts);
@@ -131,7 +128,6 @@ public final class BackupCoordinator {
     private boolean isDue(MetadataImage image) {
         BackupState state = BackupState.in(image);
         return image.firstActiveNode() == cluster.nodeId()
-                && FeatureLevels.finalizedIn(image).isEnabled(Feature.OBJECT_STORAGE)
                 && (state.timeline() != ProducerIdFloor.timeline(image)
                         || TopicRestore.needsManifestAfter(
                                 image, state.manifest().number())

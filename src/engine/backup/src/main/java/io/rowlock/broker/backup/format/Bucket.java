@@ -199,7 +199,7 @@ public final class Bucket {
         return Encoding.decode(readChecked(keys.extent(partition, chunk), chunk.object()), ChunkFooter::read);
     }
 
-    /** The producer snapshot that follows a tiered chunk's footer. Null if there is none, as in chunks of release 18d862f0. */
+    /** The producer snapshot that follows a tiered chunk's footer. Null if there is none, as in chunks of release 1.0.0. */
     public byte @Nullable [] readProducers(PartitionId partition, Extent chunk) throws IOException {
         byte[] rest = Encoding.decode(readChecked(keys.extent(partition, chunk), chunk.object()), in -> {
             ChunkFooter.read(in);

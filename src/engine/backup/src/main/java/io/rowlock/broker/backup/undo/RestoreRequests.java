@@ -4,8 +4,6 @@ import io.rowlock.broker.backup.format.SavedTopic;
 import io.rowlock.broker.backup.state.BucketContext;
 import io.rowlock.broker.cluster.MetadataAccess;
 import io.rowlock.broker.cluster.backup.BackupProblem;
-import io.rowlock.broker.cluster.feature.Feature;
-import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.cluster.image.TopicNames;
@@ -126,11 +124,6 @@ public final class RestoreRequests {
             if (problem != null) {
                 throw new RestoreException(ErrorCode.INVALID_TOPIC_EXCEPTION, problem);
             }
-        }
-        if (!FeatureLevels.finalizedIn(node.image()).isEnabled(Feature.RECOVERY)) {
-            throw new RestoreException(
-                    ErrorCode.INVALID_REQUEST,
-                    "it needs the feature " + Feature.RECOVERY.featureName() + ". Upgrade all nodes, then raise it");
         }
     }
 

@@ -3,8 +3,6 @@ package io.rowlock.broker.backup.undo;
 import io.rowlock.broker.backup.state.BucketContext;
 import io.rowlock.broker.backup.state.ManifestCache;
 import io.rowlock.broker.cluster.MetadataAccess;
-import io.rowlock.broker.cluster.feature.Feature;
-import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.cluster.loss.Loss;
 import io.rowlock.broker.cluster.store.DeleteTopicResult;
@@ -63,7 +61,7 @@ public final class TopicDeletions {
                 .filter(topic -> !topic.internal() && isBackedUp(topic.configs()))
                 .map(TopicInfo::id)
                 .toList();
-        if (backedUp.isEmpty() || !FeatureLevels.finalizedIn(node.image()).isEnabled(Feature.RECOVERY)) {
+        if (backedUp.isEmpty()) {
             return lastStep.apply(ids);
         }
         PendingDeletion mark = new PendingDeletion(

@@ -3,8 +3,6 @@ package io.rowlock.broker.api.cluster;
 import io.rowlock.broker.api.ApiHandler;
 import io.rowlock.broker.api.MetadataUpdates;
 import io.rowlock.broker.api.RequestContext;
-import io.rowlock.broker.cluster.feature.Feature;
-import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.NodeInfo;
 import io.rowlock.broker.cluster.security.ClusterSecret;
@@ -132,12 +130,6 @@ public final class RotateClusterSecretHandler
 
     /** Returns the state in a node's image, which is also its response to a peer. */
     public static RotateClusterSecretResponse describe(MetadataImage image) {
-        if (!FeatureLevels.finalizedIn(image).isEnabled(Feature.SECRET_ROTATION)) {
-            return error(
-                    ErrorCode.INVALID_REQUEST,
-                    "The feature " + Feature.SECRET_ROTATION.featureName()
-                            + " is off. Upgrade all nodes, then raise it.");
-        }
         return image.entries()
                 .get(ClusterSecrets.STORED)
                 .map(RotateClusterSecretHandler::describe)

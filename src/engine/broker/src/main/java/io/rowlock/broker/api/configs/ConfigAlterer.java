@@ -1,7 +1,6 @@
 package io.rowlock.broker.api.configs;
 
 import io.rowlock.broker.api.configs.ConfigAlteration.Outcome;
-import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.image.EntryEditor;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.TopicInfo;
@@ -163,9 +162,7 @@ public final class ConfigAlterer {
                 }
                 stored.add(new StoredChange(
                         index,
-                        new ConfigChange(
-                                new ConfigResource.Topic(alteration.name()),
-                                edits.ofTopic(alteration, FeatureLevels.finalizedIn(image.get())))));
+                        new ConfigChange(new ConfigResource.Topic(alteration.name()), edits.ofTopic(alteration))));
             }
             case ResourceTypes.BROKER -> {
                 Outcome rejection = checkNode(alteration.name());

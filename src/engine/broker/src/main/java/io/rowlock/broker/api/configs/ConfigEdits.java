@@ -1,7 +1,5 @@
 package io.rowlock.broker.api.configs;
 
-import io.rowlock.broker.cluster.feature.Feature;
-import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.link.LinkedTopic;
 import io.rowlock.broker.cluster.store.ConfigChange;
 import io.rowlock.broker.cluster.store.ConfigChange.Decision;
@@ -19,8 +17,6 @@ import io.rowlock.broker.config.definition.SettingType;
 import io.rowlock.broker.config.group.GroupConfigs;
 import io.rowlock.broker.config.topic.DeletionProtection;
 import io.rowlock.broker.config.topic.InactiveTopicConfigs;
-import io.rowlock.broker.config.topic.RetentionConsumers;
-import io.rowlock.broker.config.topic.SchemaConfigs;
 import io.rowlock.broker.config.topic.TieringRules;
 import io.rowlock.broker.config.topic.TopicConfigs;
 import io.rowlock.protocol.ErrorCode;
@@ -49,7 +45,7 @@ final class ConfigEdits {
     }
 
     /** Validates the topic's whole configuration, including settings that the request does not change. */
-    ConfigChange.Edit ofTopic(ConfigAlteration alteration, FeatureLevels features) {
+    ConfigChange.Edit ofTopic(ConfigAlteration alteration) {
         return (current, overrides) -> {
             BrokerSettings broker = staticSettings.withUsable(overrides, self, unusable -> {});
             Map<String, String> next =
@@ -66,8 +62,6 @@ final class ConfigEdits {
                             ErrorCode.POLICY_VIOLATION,
                             "A link copies this topic and its settings. Change them in its source.");
                 }
-                DeletionProtection.checkAvailable(next, features.isEnabled(Feature.RECOVERY));
-                RetentionConsumers.checkAvailable(next, features.isEnabled(Feature.CONSUMERS));
                 if (DeletionProtection.isOn(next)) {
                     DeletionProtection.pinRetention(next, ofEachNode(overrides));
                 }
@@ -79,13 +73,10 @@ final class ConfigEdits {
                                     + " can delete records. " + DeletionProtection.REMEDY);
                 }
                 TopicSettings.checkConsistency(next, broker);
-                TieringRules.checkOutagePolicy(next, features.isEnabled(Feature.RECOVERY));
-                SchemaConfigs.checkAvailable(current, next, features.isEnabled(Feature.SCHEMA_VALIDATION));
-                TieringRules.check(current, next, broker, features.isEnabled(Feature.OBJECT_STORAGE));
+                TieringRules.check(current, next, broker);
+                InactiveTopicConfigs.warnOfIgnored(next);
                 return new Replace(DeletionProtection.withoutStaleMarks(
-                        HiddenConfig.withSettings(
-                                current, InactiveTopicConfigs.toStore(next, features.isEnabled(Feature.TOPIC_CONFIGS))),
-                        name -> sets(alteration, name)));
+                        HiddenConfig.withSettings(current, next), name -> sets(alteration, name)));
             } catch (InvalidSettingException e) {
                 return new Reject(ErrorCode.INVALID_CONFIG, String.valueOf(e.getMessage()));
             }

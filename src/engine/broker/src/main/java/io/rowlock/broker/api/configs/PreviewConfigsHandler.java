@@ -2,7 +2,6 @@ package io.rowlock.broker.api.configs;
 
 import io.rowlock.broker.api.ApiHandler;
 import io.rowlock.broker.api.RequestContext;
-import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.PartitionInfo;
 import io.rowlock.broker.cluster.image.TopicInfo;
@@ -80,7 +79,7 @@ public record PreviewConfigsHandler(
     private CompletionStage<PreviewConfigsResponse> ofTopic(
             TopicInfo topic, ConfigAlteration alteration, MetadataImage now) {
         Decision decision = new ConfigEdits(staticSettings, self)
-                .ofTopic(alteration, FeatureLevels.finalizedIn(now))
+                .ofTopic(alteration)
                 .decide(topic.configs(), now.brokerOverrides());
         if (decision instanceof Decision.Reject rejection) {
             return rejected(rejection.error(), rejection.message());

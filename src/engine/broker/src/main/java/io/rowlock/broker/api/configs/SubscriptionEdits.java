@@ -3,8 +3,6 @@ package io.rowlock.broker.api.configs;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.rowlock.broker.api.configs.ConfigAlteration.Outcome;
-import io.rowlock.broker.cluster.feature.Feature;
-import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.image.EntryEditor;
 import io.rowlock.broker.cluster.store.ConfigChange.Decision.Reject;
 import io.rowlock.broker.telemetry.Subscription;
@@ -33,7 +31,6 @@ final class SubscriptionEdits {
 
     /** Returns one outcome per alteration. Each names a different subscription. */
     static List<Outcome> apply(EntryEditor entries, List<ConfigAlteration> alterations, boolean validateOnly) {
-        boolean enabled = entries.get(FeatureLevels.FINALIZED).isEnabled(Feature.CLIENT_METRICS);
         Subscriptions current = Subscriptions.in(entries);
         int count = current.names().size();
         List<Outcome> outcomes = new ArrayList<>();
@@ -44,7 +41,7 @@ final class SubscriptionEdits {
             int added = Integer.signum(next.size()) - Integer.signum(before.size());
             Outcome outcome = rejection != null
                     ? new Outcome(rejection.error(), rejection.message())
-                    : decide(next, enabled, count + added);
+                    : decide(next, count + added);
             outcomes.add(outcome);
             if (outcome.error() == ErrorCode.NONE) {
                 count += added;
@@ -56,7 +53,7 @@ final class SubscriptionEdits {
         return outcomes;
     }
 
-    private static Outcome decide(Map<String, String> values, boolean enabled, int count) {
+    private static Outcome decide(Map<String, String> values, int count) {
         if (count > Subscriptions.MAX_COUNT) {
             return new Outcome(
                     ErrorCode.POLICY_VIOLATION,
@@ -67,11 +64,6 @@ final class SubscriptionEdits {
         } catch (Subscription.InvalidException e) {
             return new Outcome(e.error(), e.getMessage());
         }
-        return enabled
-                ? Outcome.DONE
-                : new Outcome(
-                        ErrorCode.UNSUPPORTED_VERSION,
-                        "Client metrics need the feature level " + Feature.CLIENT_METRICS.featureName()
-                                + "=1. Upgrade all nodes first.");
+        return Outcome.DONE;
     }
 }

@@ -14,20 +14,15 @@ import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Looks up the groups of a request that describes consumer, share or streams groups. A group that is requested twice is described once.
  *
  * @param <G> a group's entry in the response
- * @param checkEnabled returns the rejection while the group type is off, or null
  * @param failure builds the entry of a group that is not described
  */
 public record EpochGroupDescriber<G>(
-        GroupCoordinator coordinator,
-        GroupType type,
-        Supplier<@Nullable GroupException> checkEnabled,
-        BiFunction<String, GroupException, G> failure) {
+        GroupCoordinator coordinator, GroupType type, BiFunction<String, GroupException, G> failure) {
 
     /** Receives the result for one group. Call one method once, on any thread. */
     public static final class Entry<G> {
@@ -64,16 +59,13 @@ public record EpochGroupDescriber<G>(
             BiConsumer<EpochGroupSnapshot, Entry<G>> describe,
             Consumer<List<G>> reply) {
         ResponseSizeBudget budget = new ResponseSizeBudget();
-        GroupException disabled = checkEnabled.get();
         FanOut.<String, G>collect(
                 new LinkedHashSet<>(groupIds),
                 (groupId, callback) -> {
                     Entry<G> entry = new Entry<>(
                             budget, callback, rejection -> callback.accept(failure.apply(groupId, rejection)));
                     ErrorCode invalid = GroupRequestStrings.check(groupId);
-                    if (disabled != null) {
-                        entry.fail(disabled);
-                    } else if (invalid != ErrorCode.NONE) {
+                    if (invalid != ErrorCode.NONE) {
                         entry.fail(new GroupException(invalid));
                     } else {
                         coordinator.describe(groupId, context, found -> onFound(groupId, found, entry, describe));

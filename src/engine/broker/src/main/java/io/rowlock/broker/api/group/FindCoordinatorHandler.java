@@ -7,7 +7,6 @@ import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.NodeInfo;
 import io.rowlock.broker.coordinator.store.slot.SlotHolder;
 import io.rowlock.broker.group.GroupCoordinator;
-import io.rowlock.broker.transaction.TransactionService;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.FindCoordinatorRequest;
 import io.rowlock.protocol.message.FindCoordinatorResponse;
@@ -21,12 +20,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Handles FindCoordinator for groups and transactional ids, versions 0 to 6, including batches (KIP-699).
  *
- *
  * <p>A share-partition has no coordinator of its own, so its lookup returns the coordinator of its group.
- *
- * <p>Lookups for transactions at feature level 0 fail with UNSUPPORTED_VERSION, which is not
- * retriable. librdkafka sends unbatched lookups and retries every error except authorization errors. An unbatched
- * transaction lookup therefore fails with TRANSACTIONAL_ID_AUTHORIZATION_FAILED.
  */
 public final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorRequest, FindCoordinatorResponse> {
 
@@ -95,11 +89,6 @@ public final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorR
                         "A share key needs version 6, and the form group:topicId:partition.");
             }
             id = parts.group(1);
-        } else if (type == TRANSACTION && !TransactionService.isEnabled(image.get())) {
-            return failure(
-                    entry,
-                    noTransactions(context),
-                    "Transactions are off until the feature transaction.version is raised.");
         } else if (type != GROUP && type != TRANSACTION) {
             return failure(entry, ErrorCode.INVALID_REQUEST, "Unknown coordinator key type " + type + ".");
         }
@@ -122,12 +111,6 @@ public final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorR
                         .setHost(endpoint.host())
                         .setPort(endpoint.port())
                         .setErrorMessage("");
-    }
-
-    private static ErrorCode noTransactions(RequestContext context) {
-        return context.apiVersion() >= BATCH_VERSION
-                ? ErrorCode.UNSUPPORTED_VERSION
-                : ErrorCode.TRANSACTIONAL_ID_AUTHORIZATION_FAILED;
     }
 
     private static Coordinator failure(Coordinator entry, ErrorCode error, @Nullable String message) {

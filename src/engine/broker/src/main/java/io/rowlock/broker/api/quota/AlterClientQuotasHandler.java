@@ -3,9 +3,6 @@ package io.rowlock.broker.api.quota;
 import io.rowlock.broker.api.ApiHandler;
 import io.rowlock.broker.api.MetadataUpdates;
 import io.rowlock.broker.api.RequestContext;
-import io.rowlock.broker.cluster.feature.Feature;
-import io.rowlock.broker.cluster.feature.FeatureLevels;
-import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.store.MetadataStore;
 import io.rowlock.broker.security.AuditLog;
 import io.rowlock.broker.security.quota.ClientQuotas;
@@ -19,18 +16,15 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** AlterClientQuotas, versions 0 and 1. An invalid entry does not affect the others. */
 final class AlterClientQuotasHandler implements ApiHandler<AlterClientQuotasRequest, AlterClientQuotasResponse> {
 
-    private final Supplier<MetadataImage> image;
     private final MetadataStore store;
     private final MetadataUpdates updates;
 
-    AlterClientQuotasHandler(Supplier<MetadataImage> image, MetadataStore store, MetadataUpdates updates) {
-        this.image = image;
+    AlterClientQuotasHandler(MetadataStore store, MetadataUpdates updates) {
         this.store = store;
         this.updates = updates;
     }
@@ -38,15 +32,6 @@ final class AlterClientQuotasHandler implements ApiHandler<AlterClientQuotasRequ
     @Override
     public void handle(
             RequestContext context, AlterClientQuotasRequest request, Consumer<AlterClientQuotasResponse> reply) {
-        if (!FeatureLevels.finalizedIn(image.get()).isEnabled(Feature.SECURITY)) {
-            reply.accept(response(
-                    request,
-                    Map.of(),
-                    ErrorCode.UNSUPPORTED_VERSION,
-                    "Quotas need the feature " + Feature.SECURITY.featureName()
-                            + ". Upgrade all nodes, then raise it."));
-            return;
-        }
         Map<Integer, String> invalid = new HashMap<>();
         Map<QuotaEntity, ClientQuotas.Alteration> valid = new LinkedHashMap<>();
         for (int i = 0; i < request.entries().size(); i++) {

@@ -27,7 +27,7 @@ public final class QuotaApis {
         apis.serve(
                 ApiKey.ALTER_CLIENT_QUOTAS,
                 AuthorizationRule.cluster(AclOperation.ALTER_CONFIGS, AlterClientQuotasHandler::denied),
-                new AlterClientQuotasHandler(image, store, updates),
+                new AlterClientQuotasHandler(store, updates),
                 ListenerKind.CLIENT);
     }
 }

@@ -5,8 +5,6 @@ import io.rowlock.broker.api.RequestContext;
 import io.rowlock.broker.cluster.balance.BalancerMove;
 import io.rowlock.broker.cluster.balance.BalancerState;
 import io.rowlock.broker.cluster.balance.Refusal;
-import io.rowlock.broker.cluster.feature.Feature;
-import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.config.BrokerSettings;
 import io.rowlock.broker.config.replication.ReassignmentConfigs;
@@ -37,7 +35,7 @@ public final class DescribeBalancerHandler implements ApiHandler<DescribeBalance
         BalancerState state = BalancerState.in(now);
         String mode = BalancerState.isEnabled(now, settings.get().balancer()) ? "on" : "off";
         reply.accept(new DescribeBalancerResponse()
-                .setState(FeatureLevels.finalizedIn(now).isEnabled(Feature.BALANCER) ? mode : "upgrading")
+                .setState(mode)
                 .setRetiringNodes(List.copyOf(
                         ReassignmentConfigs.retiring(now.brokerOverrides().allNodes())))
                 .setMoves(state.moves().stream()

@@ -2,8 +2,6 @@ package io.rowlock.broker.api.sharefetch;
 
 import io.rowlock.broker.api.RequestContext;
 import io.rowlock.broker.api.sharefetch.ShareSession.Member;
-import io.rowlock.broker.cluster.feature.Feature;
-import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.image.TopicInfo;
@@ -34,14 +32,9 @@ record ShareRequests(SharePartitions partitions, Supplier<MetadataImage> image) 
         }
     }
 
-    /** Checks the feature level, the ids and the right to read as the group. Returns null if the request may proceed. */
+    /** Checks the ids and the right to read as the group. Returns null if the request may proceed. */
     @Nullable
     Rejection check(RequestContext context, @Nullable String groupId, @Nullable String memberId) {
-        if (!FeatureLevels.finalizedIn(image.get()).isEnabled(Feature.SHARE_GROUPS)) {
-            return new Rejection(
-                    ErrorCode.UNSUPPORTED_VERSION,
-                    "Share groups need the feature share.version. Upgrade all nodes, then raise it.");
-        }
         if (groupId == null || !WriteValidator.isValidGroupId(groupId)) {
             return new Rejection(
                     ErrorCode.INVALID_REQUEST,

@@ -102,7 +102,7 @@ public final class AutoTopicCreation implements TopicService {
                     || awaitRestore(name, image) != null) {
                 continue;
             }
-            Map<String, String> configs = DeadLetterTopics.configsForAutoCreation(name, deadLetters, image);
+            Map<String, String> configs = DeadLetterTopics.configsForAutoCreation(name, deadLetters);
             TopicDecision decision = planImplicitly(planner, name, configs, image, () -> planner.plan(name, configs));
             if (decision instanceof Reject reject) {
                 errors.put(name, reject.error());

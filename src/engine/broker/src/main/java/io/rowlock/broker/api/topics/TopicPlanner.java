@@ -2,8 +2,6 @@ package io.rowlock.broker.api.topics;
 
 import io.rowlock.broker.api.topics.TopicDecision.Create;
 import io.rowlock.broker.api.topics.TopicDecision.Reject;
-import io.rowlock.broker.cluster.feature.Feature;
-import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.cluster.image.TopicNames;
@@ -14,8 +12,6 @@ import io.rowlock.broker.config.InvalidSettingException;
 import io.rowlock.broker.config.TopicSettings;
 import io.rowlock.broker.config.topic.DeletionProtection;
 import io.rowlock.broker.config.topic.InactiveTopicConfigs;
-import io.rowlock.broker.config.topic.RetentionConsumers;
-import io.rowlock.broker.config.topic.SchemaConfigs;
 import io.rowlock.broker.config.topic.TieringRules;
 import io.rowlock.broker.config.topic.TopicConfigs;
 import io.rowlock.ports.RandomSource;
@@ -26,6 +22,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
@@ -112,21 +109,9 @@ final class TopicPlanner {
             for (CreatableTopicConfig config : requested.configs()) {
                 configs.put(config.name(), TopicConfigs.accept(config.name(), config.value()));
             }
-            DeletionProtection.checkAvailable(
-                    configs, FeatureLevels.finalizedIn(image).isEnabled(Feature.RECOVERY));
-            RetentionConsumers.checkAvailable(
-                    configs, FeatureLevels.finalizedIn(image).isEnabled(Feature.CONSUMERS));
             DeletionProtection.pinRetention(configs, List.of(settings));
             TopicSettings.checkConsistency(configs, settings);
-            TieringRules.checkOutagePolicy(
-                    configs, FeatureLevels.finalizedIn(image).isEnabled(Feature.RECOVERY));
-            SchemaConfigs.checkAvailable(
-                    Map.of(), configs, FeatureLevels.finalizedIn(image).isEnabled(Feature.SCHEMA_VALIDATION));
-            TieringRules.check(
-                    Map.of(),
-                    configs,
-                    settings,
-                    FeatureLevels.finalizedIn(image).isEnabled(Feature.OBJECT_STORAGE));
+            TieringRules.check(Map.of(), configs, settings);
         } catch (InvalidSettingException e) {
             return new Reject(ErrorCode.INVALID_CONFIG, String.valueOf(e.getMessage()));
         }
@@ -238,16 +223,8 @@ final class TopicPlanner {
     }
 
     private TopicDecision create(String name, List<List<Integer>> replicas, Map<String, String> configs) {
-        boolean storesInactive = FeatureLevels.finalizedIn(image).isEnabled(Feature.TOPIC_CONFIGS);
-        try {
-            return new Create(new NewTopic(
-                    random.uuid(),
-                    name,
-                    TopicNames.isInternal(name),
-                    replicas,
-                    InactiveTopicConfigs.toStore(configs, storesInactive)));
-        } catch (InvalidSettingException e) {
-            return new Reject(ErrorCode.INVALID_CONFIG, String.valueOf(e.getMessage()));
-        }
+        InactiveTopicConfigs.warnOfIgnored(configs);
+        return new Create(
+                new NewTopic(random.uuid(), name, TopicNames.isInternal(name), replicas, new TreeMap<>(configs)));
     }
 }

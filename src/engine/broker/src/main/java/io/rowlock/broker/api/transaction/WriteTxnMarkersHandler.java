@@ -6,7 +6,6 @@ import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.security.acl.Access;
-import io.rowlock.broker.transaction.TransactionService;
 import io.rowlock.broker.transaction.repair.TransactionRepair;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.acl.AclOperation;
@@ -75,8 +74,6 @@ record WriteTxnMarkersHandler(TransactionRepair repair, Supplier<MetadataImage> 
         ErrorCode error;
         if (!authorized) {
             error = ErrorCode.CLUSTER_AUTHORIZATION_FAILED;
-        } else if (!TransactionService.isEnabled(image.get())) {
-            error = ErrorCode.UNSUPPORTED_VERSION;
         } else if (marker.transactionResult()) {
             error = ErrorCode.INVALID_REQUEST;
         } else if (topic == null || topic.partition(index) == null) {

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class FeatureHandlersTest {
 
-    private static final String NAME = Feature.TOPIC_CONFIGS.featureName();
+    private static final String NAME = Feature.SAFE_DEFAULTS.featureName();
 
     private final TestCluster cluster =
             new TestCluster(new NodeFeatures(FeatureLevels.SUPPORTED, FeatureUpgrade.MANUAL));
@@ -75,7 +75,7 @@ class FeatureHandlersTest {
                 .isEqualTo(ErrorCode.INVALID_REQUEST);
         assertThat(error(update(2, -1, NAME))).isEqualTo(ErrorCode.INVALID_UPDATE_VERSION);
         assertThat(error(update(2, 1, NAME, "unknown.version"))).isEqualTo(ErrorCode.INVALID_UPDATE_VERSION);
-        assertThat(FeatureLevels.finalizedIn(cluster.image())).isEqualTo(FeatureLevels.NONE);
+        assertThat(FeatureLevels.finalizedIn(cluster.image())).isEqualTo(FeatureLevels.FLOOR);
     }
 
     @Test

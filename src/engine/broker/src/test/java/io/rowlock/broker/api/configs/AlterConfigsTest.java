@@ -5,10 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rowlock.broker.api.TestCluster;
 import io.rowlock.broker.api.TestCluster.Store.Line;
 import io.rowlock.broker.api.configs.LogLevels.Level;
-import io.rowlock.broker.cluster.feature.FeatureLevels;
-import io.rowlock.broker.cluster.feature.FeatureRules;
-import io.rowlock.broker.cluster.feature.FeatureUpgrade;
-import io.rowlock.broker.cluster.feature.NodeFeatures;
 import io.rowlock.broker.cluster.image.GroupOverrides;
 import io.rowlock.broker.config.BrokerSettings;
 import io.rowlock.protocol.ErrorCode;
@@ -45,8 +41,7 @@ class AlterConfigsTest {
     private static final int APPEND = 2;
     private static final int SUBTRACT = 3;
 
-    private final TestCluster cluster =
-            new TestCluster(new NodeFeatures(FeatureLevels.SUPPORTED, FeatureUpgrade.MANUAL));
+    private final TestCluster cluster = new TestCluster();
     private final MapLogLevels levels = new MapLogLevels();
     private CompletableFuture<Void> served = CompletableFuture.completedFuture(null);
     private final ConfigAlterer alterer = new ConfigAlterer(
@@ -94,22 +89,12 @@ class AlterConfigsTest {
         cluster.create("t", configs, List.of(List.of(1)));
     }
 
-    /** A node of the previous release stops serving a topic that has a setting it does not know. */
     @Test
-    void inactiveTopicConfigsAreStoredOnlyOnceTheirFeatureIsOn() {
+    void inactiveTopicConfigsAreStoredAndUnusualValuesAreRewritten() {
         create(Map.of());
-        assertThat(change(
-                        TOPIC,
-                        "t",
-                        op(SET, "remote.storage.enable", "false"),
-                        op(SET, "local.retention.ms", "5"),
-                        op(SET, "retention.bytes", "-2")))
+        assertThat(change(TOPIC, "t", op(SET, "remote.copy.lag.ms", "5"), op(SET, "retention.bytes", "-2")))
                 .isEqualTo("NONE");
-        assertThat(cluster.topic("t").configs()).isEqualTo(Map.of("retention.bytes", "-1"));
-
-        cluster.store.updateEntries(entries -> FeatureRules.update(entries, FeatureLevels.SUPPORTED, false));
-        assertThat(change(TOPIC, "t", op(SET, "local.retention.ms", "5"))).isEqualTo("NONE");
-        assertThat(cluster.topic("t").configs()).containsEntry("local.retention.ms", "5");
+        assertThat(cluster.topic("t").configs()).isEqualTo(Map.of("remote.copy.lag.ms", "5", "retention.bytes", "-1"));
     }
 
     @Test
@@ -407,16 +392,6 @@ class AlterConfigsTest {
         assertThat(GroupOverrides.of(cluster.image()).groupIds()).containsExactly("b");
     }
 
-    @Test
-    void aDeadLetterTopicNeedsTheFeatureOfTopicConfigs() {
-        create(Map.of());
-        assertThat(change(TOPIC, "t", op(SET, "errors.deadletterqueue.group.enable", "true")))
-                .startsWith("INVALID_CONFIG: errors.deadletterqueue.group.enable needs the feature");
-        assertThat(change(TOPIC, "t", op(SET, "errors.deadletterqueue.group.enable", "false")))
-                .isEqualTo("NONE");
-        assertThat(cluster.topic("t").configs()).isEmpty();
-    }
-
     // AlterConfigs
 
     @Test
@@ -500,7 +475,6 @@ class AlterConfigsTest {
     })
     void alterConfigsEndsASafeguardOnlyByAnExplicitValue(String name, String on, String off) {
         create(Map.of());
-        cluster.store.updateEntries(entries -> FeatureRules.update(entries, FeatureLevels.SUPPORTED, false));
         assertThat(change(TOPIC, "t", op(SET, name, on), op(SET, "segment.ms", "5")))
                 .isEqualTo("NONE");
 

@@ -260,25 +260,6 @@ class OffsetHandlersTest {
         assertThat(answer.port()).isEqualTo(-1);
     }
 
-    /**
-     * librdkafka treats only the first error as fatal. All other clients, from version 4, treat the second as fatal.
-     */
-    @ParameterizedTest
-    @CsvSource({
-        "1, TRANSACTIONAL_ID_AUTHORIZATION_FAILED",
-        "3, TRANSACTIONAL_ID_AUTHORIZATION_FAILED",
-        "4, UNSUPPORTED_VERSION"
-    })
-    void atFeatureLevel0ATransactionCoordinatorLookupFailsWithoutRetry(int version, ErrorCode error) {
-        FindCoordinatorRequest request =
-                new FindCoordinatorRequest().setKeyType((byte) 1).setKey("t").setCoordinatorKeys(List.of("t"));
-        FindCoordinatorResponse answer =
-                connection(version).answer(new FindCoordinatorHandler(coordinator, () -> MetadataImage.EMPTY), request);
-        short code =
-                version < 4 ? answer.errorCode() : answer.coordinators().get(0).errorCode();
-        assertThat(code).isEqualTo(error.code());
-    }
-
     /** Another coordinator knew the topic and committed an offset. */
     @Test
     void aFetchWaitsForTheNameOfATopicThatIsNew() {

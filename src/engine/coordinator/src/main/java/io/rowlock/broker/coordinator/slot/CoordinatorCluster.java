@@ -29,11 +29,6 @@ public interface CoordinatorCluster {
     /** Whether a node was shut down or fenced, under {@code brokerEpoch} or a newer registration. */
     boolean hasLeft(int nodeId, long brokerEpoch);
 
-    /** Whether all nodes support more than 64 slots. */
-    default boolean maySplitSlots() {
-        return false;
-    }
-
     /** Whether a slot may have changed, or its holder's lease may have expired, since the previous call. */
     default boolean slotsMayHaveChanged() {
         return true;

@@ -1,8 +1,6 @@
 package io.rowlock.broker.coordinator.slot;
 
 import io.rowlock.broker.cluster.demotion.Demotion;
-import io.rowlock.broker.cluster.feature.Feature;
-import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.NodeInfo;
 import io.rowlock.broker.cluster.image.NodeState;
@@ -95,11 +93,6 @@ public final class MetadataCoordinatorCluster implements CoordinatorCluster {
         }
         NodeInfo node = image.get().node(nodeId);
         return node != null && !node.isServing() && node.brokerEpoch() >= registered;
-    }
-
-    @Override
-    public boolean maySplitSlots() {
-        return FeatureLevels.finalizedIn(image.get()).isEnabled(Feature.SLOTS);
     }
 
     @Override

@@ -54,9 +54,7 @@ public final class SlotSelector {
     /** Whether the active nodes outnumber the slots, and this node is the one that splits them. */
     boolean shouldSplit(CoordinatorCluster cluster, List<SlotHolder> seen) {
         Set<Integer> active = cluster.activeNodes();
-        return CoordinatorSlots.countFor(active.size()) > seen.size()
-                && Collections.min(active) == self
-                && cluster.maySplitSlots();
+        return CoordinatorSlots.countFor(active.size()) > seen.size() && Collections.min(active) == self;
     }
 
     /** Whether time alone can give this node nothing to do. Call it after {@link #slotsToTake}. */

@@ -1,7 +1,5 @@
 package io.rowlock.broker.share.deadletter;
 
-import io.rowlock.broker.cluster.feature.Feature;
-import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.cluster.image.TopicNames;
@@ -38,10 +36,8 @@ public final class DeadLetterTopics {
     }
 
     /** The settings of an auto-created topic. A reader of dead letters can cause its creation before the first letter does. */
-    public static Map<String, String> configsForAutoCreation(
-            String topic, GroupSettings.DeadLetters settings, MetadataImage image) {
-        if (topic.startsWith(settings.defaultPrefix())
-                && FeatureLevels.finalizedIn(image).isEnabled(Feature.TOPIC_CONFIGS)) {
+    public static Map<String, String> configsForAutoCreation(String topic, GroupSettings.DeadLetters settings) {
+        if (topic.startsWith(settings.defaultPrefix())) {
             return configsForGroup();
         }
         return isDefaultName(topic, settings) ? CONFIGS : Map.of();

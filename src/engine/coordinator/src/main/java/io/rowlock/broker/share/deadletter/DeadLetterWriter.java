@@ -1,7 +1,5 @@
 package io.rowlock.broker.share.deadletter;
 
-import io.rowlock.broker.cluster.feature.Feature;
-import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.PartitionInfo;
 import io.rowlock.broker.cluster.image.TopicInfo;
@@ -45,8 +43,6 @@ import java.util.function.Supplier;
  * topic.
  */
 public final class DeadLetterWriter {
-    /** The level of {@code share.version} at which every node serves DeadLetterAppend. */
-    private static final int FEATURE_LEVEL = 2;
 
     private static final Duration REQUEST_TIMEOUT = DeadLetterAppendService.REPLICATION_TIMEOUT.plusSeconds(5);
 
@@ -87,12 +83,6 @@ public final class DeadLetterWriter {
                 System.getLogger(DeadLetterWriter.class.getName()), environment.clock(), 5, Duration.ofMinutes(1));
     }
 
-    public boolean isEnabled(GroupSettings.DeadLetters settings) {
-        return settings.hasTopic()
-                && FeatureLevels.finalizedIn(environment.image().get()).level(Feature.SHARE_GROUPS.featureName())
-                        >= FEATURE_LEVEL;
-    }
-
     /**
      * Writes the first letters, as many as fit into one batch. Completes with the number that may be archived: 0 after a failure,
      * and all if the group no longer has a dead-letter topic, or if the records are already in it.
@@ -101,7 +91,7 @@ public final class DeadLetterWriter {
             String groupId, GroupSettings.DeadLetters settings, Partition source, List<DeadLetter> letters) {
         String name = DeadLetterTopics.nameToUse(
                 groupId, settings, environment.image().get());
-        if (!isEnabled(settings) || name.equals(source.key().topic())) {
+        if (!settings.hasTopic() || name.equals(source.key().topic())) {
             return CompletableFuture.completedFuture(letters.size());
         }
         Job job = new Job(groupId, settings, source, letters);

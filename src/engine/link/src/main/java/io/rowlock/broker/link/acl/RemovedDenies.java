@@ -4,8 +4,6 @@ import static io.rowlock.broker.cluster.image.FieldType.LONG;
 import static io.rowlock.broker.cluster.image.FieldType.TEXT;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.rowlock.broker.cluster.feature.Feature;
-import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.image.EntryEditor;
 import io.rowlock.broker.cluster.image.EntryKind;
 import io.rowlock.broker.cluster.image.Layout;
@@ -63,9 +61,6 @@ public record RemovedDenies(String link, long nowMillis) {
 
     /** Also drops the expired ones. */
     void add(EntryEditor entries, List<Acl> removed) {
-        if (!entries.get(FeatureLevels.FINALIZED).isEnabled(Feature.RECOVERY)) {
-            return;
-        }
         Map<List<String>, List<String>> rows = new HashMap<>();
         for (Acl acl : removed) {
             if (acl.permission() == Permission.DENY && acl.resourceType() == ResourceType.TOPIC) {

@@ -1,15 +1,11 @@
 package io.rowlock.broker.link.control;
 
-import io.rowlock.broker.cluster.feature.Feature;
-import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.link.LinkedTopic;
 import io.rowlock.broker.config.BrokerSettings;
 import io.rowlock.broker.config.HiddenConfig;
 import io.rowlock.broker.config.InvalidSettingException;
 import io.rowlock.broker.config.TopicSettings;
 import io.rowlock.broker.config.topic.DeletionProtection;
-import io.rowlock.broker.config.topic.RetentionConsumers;
-import io.rowlock.broker.config.topic.SchemaConfigs;
 import io.rowlock.broker.config.topic.TieringConfigs;
 import io.rowlock.broker.config.topic.TieringRules;
 import io.rowlock.broker.config.topic.TopicConfigs;
@@ -33,7 +29,6 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 
 /**
  * The settings that a linked topic takes from its source.
@@ -49,11 +44,7 @@ record CopiedSettings(Map<String, String> values, List<String> omitted) {
 
     /** Reads the settings of topics. One that cannot be read gets a blocking finding instead. */
     static CompletionStage<Map<String, CopiedSettings>> read(
-            SourceCluster source,
-            List<String> topics,
-            BrokerSettings local,
-            FeatureLevels features,
-            Consumer<LinkFinding> findings) {
+            SourceCluster source, List<String> topics, BrokerSettings local, Consumer<LinkFinding> findings) {
         if (topics.isEmpty()) {
             return CompletableFuture.completedFuture(Map.of());
         }
@@ -71,11 +62,7 @@ record CopiedSettings(Map<String, String> values, List<String> omitted) {
                         try {
                             all.put(
                                     result.resourceName(),
-                                    of(result, defaults, local)
-                                            .onlyWith(Feature.SCHEMA_VALIDATION, SchemaConfigs::contains, features)
-                                            .onlyWith(Feature.CONSUMERS, RetentionConsumers::isSetting, features)
-                                            .protectedIfPossible(features)
-                                            .tieredIfPossible(local, features));
+                                    of(result, defaults, local).tieredIfPossible(local));
                         } catch (InvalidSettingException | LinkException e) {
                             findings.accept(Findings.blocking(
                                     Findings.topic(result.resourceName()), LinkException.describe(e)));
@@ -107,6 +94,8 @@ record CopiedSettings(Map<String, String> values, List<String> omitted) {
         CopiedSettings settings = new CopiedSettings(new TreeMap<>(), new ArrayList<>());
         result.configs().forEach(each -> settings.add(each, defaults));
         TopicSettings.checkConsistency(settings.values, local);
+        // A link turns the protection on unless the copy has a value, and never turns it off.
+        settings.values.remove(DeletionProtection.NAME, "false");
         return settings;
     }
 
@@ -133,31 +122,10 @@ record CopiedSettings(Map<String, String> values, List<String> omitted) {
         }
     }
 
-    /** Removes the settings of a feature unless all nodes know them. */
-    private CopiedSettings onlyWith(Feature feature, Predicate<String> settings, FeatureLevels features) {
-        if (!features.isEnabled(feature)) {
-            for (String name : values.keySet().stream().filter(settings).toList()) {
-                values.remove(name);
-                omitted.add(name + " is not copied, because the feature " + feature.featureName() + " is off");
-            }
-        }
-        return this;
-    }
-
-    /** A link turns the protection on unless the copy has a value, and never turns it off. */
-    private CopiedSettings protectedIfPossible(FeatureLevels features) {
-        values.remove(DeletionProtection.NAME, "false");
-        if (!features.isEnabled(Feature.RECOVERY) && values.remove(DeletionProtection.NAME) != null) {
-            omitted.add(DeletionProtection.NAME + " is not copied, because the feature "
-                    + Feature.RECOVERY.featureName() + " is off");
-        }
-        return this;
-    }
-
     /** Returns these settings without {@code remote.storage.enable} if this cluster cannot tier the topic. */
-    private CopiedSettings tieredIfPossible(BrokerSettings local, FeatureLevels features) {
+    private CopiedSettings tieredIfPossible(BrokerSettings local) {
         try {
-            TieringRules.check(Map.of(), values, local, features.isEnabled(Feature.OBJECT_STORAGE));
+            TieringRules.check(Map.of(), values, local);
             return this;
         } catch (InvalidSettingException e) {
             CopiedSettings rest = new CopiedSettings(new TreeMap<>(values), new ArrayList<>(omitted));

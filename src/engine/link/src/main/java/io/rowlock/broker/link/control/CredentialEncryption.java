@@ -22,9 +22,8 @@ record CredentialEncryption(LinkEnvironment node) {
 
     private boolean isDue(LinkDefinition link) {
         boolean possible = hasConfiguredKey()
-                ? node.isEnabled(Feature.RECOVERY)
-                : node.isEnabled(Feature.SAFE_DEFAULTS)
-                        && node.ports().keyring().canGenerate();
+                || (node.isEnabled(Feature.SAFE_DEFAULTS)
+                        && node.ports().keyring().canGenerate());
         return possible && !node.ports().keys().protects(link);
     }
 

@@ -1,11 +1,9 @@
 package io.rowlock.broker.link.control;
 
-import io.rowlock.broker.cluster.feature.Feature;
 import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.cluster.link.LinkedTopic;
 import io.rowlock.broker.cluster.store.ConfigChange;
 import io.rowlock.broker.cluster.store.ConfigResource;
-import io.rowlock.broker.config.topic.TieringConfigs;
 import io.rowlock.broker.link.source.LinkClient;
 import io.rowlock.broker.link.source.SourceRequest;
 import io.rowlock.broker.link.spi.LinkEnvironment;
@@ -64,12 +62,6 @@ record Failback(LinkEnvironment node, LinkClient client) {
 
     private Optional<LinkFinding> obstacle(TopicInfo local, TopicOrigin origin, Progress progress) {
         String subject = Findings.topic(local.name());
-        if (TieringConfigs.isEnabled(local.configs()) && !node.isEnabled(Feature.RECOVERY)) {
-            return Optional.of(Findings.blocking(
-                    subject,
-                    "the failback of a tiered topic needs the feature " + Feature.RECOVERY.featureName()
-                            + ". Finish the upgrade of all nodes"));
-        }
         if (!progress.all(local, any -> true)) {
             return Optional.of(
                     Findings.blocking(subject, "the failback waits until all its partitions have a leader here"));

@@ -3,7 +3,6 @@ package io.rowlock.broker.link.control;
 import static io.rowlock.broker.cluster.image.FieldType.TEXT;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.rowlock.broker.cluster.feature.Feature;
 import io.rowlock.broker.cluster.image.EntryEditor;
 import io.rowlock.broker.cluster.image.EntryKind;
 import io.rowlock.broker.cluster.image.FieldType;
@@ -74,14 +73,6 @@ final class GroupSettingsSync {
 
     /** @param dryRun whether to report only, without a change */
     CompletionStage<List<LinkFinding>> run(boolean dryRun) {
-        if (!node.isEnabled(Feature.RECOVERY)) {
-            return CompletableFuture.completedFuture(shareGroups.stream()
-                    .map(group -> Findings.uncopied(
-                            Findings.group(group),
-                            "a link copies share groups once the feature " + Feature.RECOVERY.featureName()
-                                    + " is on. Finish the upgrade of all nodes"))
-                    .toList());
-        }
         if (!client.definition().mode().followsSource()) {
             return CompletableFuture.completedFuture(List.of());
         }

@@ -2,7 +2,6 @@ package io.rowlock.broker.link.control;
 
 import static io.rowlock.broker.cluster.image.FieldType.TEXT;
 
-import io.rowlock.broker.cluster.feature.Feature;
 import io.rowlock.broker.cluster.image.EntryEditor;
 import io.rowlock.broker.cluster.image.EntryKind;
 import io.rowlock.broker.cluster.image.Layout;
@@ -55,7 +54,7 @@ final class LastingFindings {
                 .toList();
         boolean lasting = found.equals(previous);
         previous = found;
-        if (!lasting || row.equals(stored()) || !node.isEnabled(Feature.RECOVERY)) {
+        if (!lasting || row.equals(stored())) {
             return CompletableFuture.completedFuture(null);
         }
         return node.metadata().updateEntries(entries -> {

@@ -1,6 +1,5 @@
 package io.rowlock.broker.link.control;
 
-import io.rowlock.broker.cluster.feature.Feature;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.cluster.link.LinkDefinition;
@@ -64,18 +63,8 @@ public final class LinkRequests {
         return new DescribeLinksResponse().setErrorCode(error.code()).setErrorMessage(message);
     }
 
-    private boolean isEnabled() {
-        return node.isEnabled(Feature.LINKS);
-    }
-
     /** Takes a client's request. Its next request to this node sees the change. */
     public CompletionStage<AlterLinkResponse> forward(AlterLinkRequest request) {
-        if (!isEnabled()) {
-            return CompletableFuture.completedFuture(alterError(
-                    ErrorCode.UNSUPPORTED_VERSION,
-                    "links need the feature " + Feature.LINKS.featureName()
-                            + ", which is off. Finish the upgrade of all nodes"));
-        }
         return forward(ApiKey.ALTER_LINK, request, AlterLinkResponse.class, LinkRequests::alterError)
                 .thenCompose(response ->
                         response.errorCode() != 0 || !response.waitingFor().isEmpty()
@@ -92,16 +81,7 @@ public final class LinkRequests {
         if (!request.originsOf().isEmpty()) {
             return CompletableFuture.completedFuture(origins(request.originsOf()));
         }
-        return isEnabled() || request.name() != null
-                ? forwardIfEnabled(request)
-                : CompletableFuture.completedFuture(new DescribeLinksResponse());
-    }
-
-    private CompletionStage<DescribeLinksResponse> forwardIfEnabled(DescribeLinksRequest request) {
-        return isEnabled()
-                ? forward(ApiKey.DESCRIBE_LINKS, request, DescribeLinksResponse.class, LinkRequests::describeError)
-                : CompletableFuture.completedFuture(
-                        describeError(ErrorCode.RESOURCE_NOT_FOUND, "this cluster has no links"));
+        return forward(ApiKey.DESCRIBE_LINKS, request, DescribeLinksResponse.class, LinkRequests::describeError);
     }
 
     private <R extends ApiMessage> CompletionStage<R> forward(

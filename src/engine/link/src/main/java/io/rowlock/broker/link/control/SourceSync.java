@@ -1,6 +1,5 @@
 package io.rowlock.broker.link.control;
 
-import io.rowlock.broker.cluster.feature.Feature;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.link.LinkedTopic;
 import io.rowlock.broker.cluster.security.AuthorizationMode;
@@ -168,9 +167,6 @@ final class SourceSync {
             offsetsReadAt = node.clock().wallMillis();
             return groups.read(promoted)
                     .thenCompose(reading -> {
-                        if (!node.isEnabled(Feature.RECOVERY)) {
-                            reading.offsets().keySet().removeAll(reading.shareGroups());
-                        }
                         offsets = reading;
                         findings.addAll(Findings.ofGroups(reading));
                         return new GroupSettingsSync(node, client, reading.shareGroups()).run(false);

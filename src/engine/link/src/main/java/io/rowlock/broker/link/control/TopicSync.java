@@ -1,6 +1,5 @@
 package io.rowlock.broker.link.control;
 
-import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.PartitionInfo;
 import io.rowlock.broker.cluster.image.TopicInfo;
@@ -110,12 +109,7 @@ final class TopicSync {
         classify();
         List<String> described = new ArrayList<>(missing);
         copying.forEach(topic -> described.add(topic.name()));
-        return CopiedSettings.read(
-                        client.source(),
-                        described,
-                        node.settings().get(),
-                        FeatureLevels.finalizedIn(image),
-                        findings::add)
+        return CopiedSettings.read(client.source(), described, node.settings().get(), findings::add)
                 .thenCompose(this::apply)
                 .thenCompose(done ->
                         failback.origins(existing.stream().map(TopicInfo::name).toList()))

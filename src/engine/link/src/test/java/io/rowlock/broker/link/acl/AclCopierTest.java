@@ -3,8 +3,6 @@ package io.rowlock.broker.link.acl;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.rowlock.broker.cluster.feature.Feature;
-import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.image.EntryEditor;
 import io.rowlock.broker.cluster.image.MetadataDelta;
 import io.rowlock.broker.cluster.image.MetadataImage;
@@ -78,14 +76,6 @@ class AclCopierTest {
     @BeforeEach
     void enableAcls() {
         update(entries -> {
-            entries.update(
-                    FeatureLevels.FINALIZED,
-                    Map.of(
-                            List.of(Feature.SECURITY.featureName()),
-                            List.of("1"),
-                            List.of(Feature.RECOVERY.featureName()),
-                            List.of("1")),
-                    Set.of());
             AuthorizationMode.declare(entries, 1, true);
         });
     }

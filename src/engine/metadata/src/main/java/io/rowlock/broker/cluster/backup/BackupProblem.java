@@ -2,8 +2,6 @@ package io.rowlock.broker.cluster.backup;
 
 import static io.rowlock.broker.cluster.image.FieldType.TEXT;
 
-import io.rowlock.broker.cluster.feature.Feature;
-import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.image.EntryEditor;
 import io.rowlock.broker.cluster.image.EntryKind;
 import io.rowlock.broker.cluster.image.Layout;
@@ -43,7 +41,7 @@ public record BackupProblem(String topic, String text) {
         return storable(problems.stream().map(BackupProblem::text).collect(Collectors.joining("; ")));
     }
 
-    /** The parts of the backup's current problem. Empty also if it was stored before {@link Feature#BACKUP_PROBLEMS} was on. */
+    /** The parts of the backup's current problem. Empty also if a release before 1.2.0 has stored it. */
     public static List<BackupProblem> in(MetadataImage image) {
         List<BackupProblem> stored = image.entries().get(STORED);
         return join(stored).equals(BackupState.in(image).problem()) ? stored : List.of();
@@ -64,8 +62,7 @@ public record BackupProblem(String topic, String text) {
     /** Stores the state with these problems, in place of its own. */
     public static void store(EntryEditor entries, BackupState state, String location, List<BackupProblem> problems) {
         state.withProblem(location, join(problems)).storeIn(entries);
-        if (entries.get(FeatureLevels.FINALIZED).isEnabled(Feature.BACKUP_PROBLEMS)
-                && !problems.equals(entries.get(STORED))) {
+        if (!problems.equals(entries.get(STORED))) {
 
             entries.update(STORED, Map.of(KEY, VALUE.encode(problems)), Set.of());
         }

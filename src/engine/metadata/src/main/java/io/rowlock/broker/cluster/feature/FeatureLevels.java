@@ -22,6 +22,14 @@ public record FeatureLevels(Map<String, Integer> byName) {
     public static final FeatureLevels SUPPORTED = new FeatureLevels(
             Arrays.stream(Feature.values()).collect(Collectors.toMap(Feature::featureName, Feature::maxLevel)));
 
+    /** The levels of release {@value #FLOOR_RELEASE}. No node of this release serves below them. */
+    public static final FeatureLevels FLOOR = new FeatureLevels(Arrays.stream(Feature.values())
+            .filter(feature -> feature.floor() > 0)
+            .collect(Collectors.toMap(Feature::featureName, Feature::floor)));
+
+    /** The oldest release whose nodes can run beside those of this one. */
+    public static final String FLOOR_RELEASE = "1.2.0";
+
     static final Layout<String> KEY = Layout.of("feature", TEXT);
     static final Layout<Integer> VALUE = Layout.of("level", INT);
 
@@ -43,6 +51,11 @@ public record FeatureLevels(Map<String, Integer> byName) {
 
     public boolean isEnabled(Feature feature) {
         return level(feature.featureName()) > 0;
+    }
+
+    /** Whether no level is lower than in {@code other}. */
+    public boolean includes(FeatureLevels other) {
+        return other.above(this).byName.isEmpty();
     }
 
     /** The levels that are higher than in {@code other}. */

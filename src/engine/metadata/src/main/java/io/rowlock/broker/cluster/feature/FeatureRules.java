@@ -11,8 +11,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Raises the finalized feature levels. No level is ever above what a registered node supports, and stopped nodes count too. Levels
- * never go down, because stored data may depend on them.
+ * Raises the finalized feature levels. A level above the {@linkplain FeatureLevels#FLOOR floor} needs the support of
+ * every registered node, and stopped nodes count too. Levels never go down, because stored data may depend on them.
  */
 public final class FeatureRules {
 
@@ -21,16 +21,6 @@ public final class FeatureRules {
     /** The finalized levels that a node lacks. It may register only if there are none. */
     public static FeatureLevels missingIn(NodeFeatures node, EntryEditor entries) {
         return entries.get(FeatureLevels.FINALIZED).above(node.supported());
-    }
-
-    /** Whether the feature is on, or the registration of this node would turn it on. Changes nothing. */
-    public static boolean isEnabledWith(Feature feature, EntryEditor entries, int nodeId, NodeFeatures features) {
-        if (entries.get(FeatureLevels.FINALIZED).isEnabled(feature)) {
-            return true;
-        }
-        Map<Integer, NodeFeatures> nodes = declarations(entries);
-        nodes.put(nodeId, features);
-        return automaticLevels(nodes.values()).isEnabled(feature);
     }
 
     /** Stores a registration's declaration, and raises the levels if they waited only for this node. */

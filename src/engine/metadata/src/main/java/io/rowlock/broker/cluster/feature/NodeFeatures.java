@@ -21,7 +21,7 @@ public record NodeFeatures(FeatureLevels supported, FeatureUpgrade upgrade) {
     /** This release with its default setting. */
     public static final NodeFeatures DEFAULT = new NodeFeatures(FeatureLevels.SUPPORTED, FeatureUpgrade.AUTO);
 
-    /** Stands for a registration that declared nothing, as those of release d81aebf. */
+    /** Stands for a registration that declared nothing, as those of release 0.0.1. */
     private static final NodeFeatures UNDECLARED = new NodeFeatures(FeatureLevels.NONE, FeatureUpgrade.AUTO);
 
     /** An entry's value. Its texts are parsed only if the broker epoch is current. */
@@ -40,17 +40,21 @@ public record NodeFeatures(FeatureLevels supported, FeatureUpgrade upgrade) {
             new EntryKind<>("node-features", rows -> rows);
 
     /** A declaration holds only for its broker epoch: the node may have registered again with an older release. */
-    static NodeFeatures of(NodeInfo node, EntryEditor entries) {
-        return decode(node, entries.get(DECLARED));
+    public static NodeFeatures of(NodeInfo node, EntryEditor entries) {
+        return decode(node.id(), node.brokerEpoch(), entries.get(DECLARED));
     }
 
     public static NodeFeatures of(NodeInfo node, MetadataImage image) {
-        return decode(node, image.entries().get(DECLARED));
+        return of(node.id(), node.brokerEpoch(), image.entries());
     }
 
-    private static NodeFeatures decode(NodeInfo node, Map<List<String>, List<String>> declared) {
-        Declaration value = VALUE.find(declared, NodeInfo.KEY.encode(node.id())).orElse(null);
-        if (value == null || value.brokerEpoch != node.brokerEpoch()) {
+    public static NodeFeatures of(int nodeId, long brokerEpoch, MetadataEntries entries) {
+        return decode(nodeId, brokerEpoch, entries.get(DECLARED));
+    }
+
+    private static NodeFeatures decode(int nodeId, long brokerEpoch, Map<List<String>, List<String>> declared) {
+        Declaration value = VALUE.find(declared, NodeInfo.KEY.encode(nodeId)).orElse(null);
+        if (value == null || value.brokerEpoch != brokerEpoch) {
             return UNDECLARED;
         }
         Map<String, Integer> levels = value.features.stream()

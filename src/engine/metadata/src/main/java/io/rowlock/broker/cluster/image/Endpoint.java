@@ -9,7 +9,7 @@ package io.rowlock.broker.cluster.image;
  */
 public record Endpoint(String host, int port, String protocol) {
 
-    /** The protocol of a peer listener that uses TLS with a key of its own. Release 5bdda9de connects to it in plaintext. */
+    /** The protocol of a peer listener that uses TLS with a key of its own. Release 1.2.0 connects to it in plaintext. */
     public static final String SELF_SIGNED_SSL = "SELF_SIGNED_SSL";
 
     public boolean isSelfSigned() {

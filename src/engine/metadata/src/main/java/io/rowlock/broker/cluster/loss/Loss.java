@@ -3,8 +3,6 @@ package io.rowlock.broker.cluster.loss;
 import static io.rowlock.broker.cluster.image.FieldType.TEXT;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.rowlock.broker.cluster.feature.Feature;
-import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.image.EntryEditor;
 import io.rowlock.broker.cluster.image.EntryKind;
 import io.rowlock.broker.cluster.image.FieldType;
@@ -28,9 +26,9 @@ import java.util.stream.Collectors;
  *
  * @param origin what has noticed it, such as "link dr"
  * @param topic empty if it concerns no single topic. Only a user who may describe it sees the loss, so the message names no other
- * @param partitions in ascending order. Empty if they are not recorded, as by release 960139fc
+ * @param partitions in ascending order. Empty if they are not recorded, as by release 1.1.0
  * @param message only its start is stored
- * @param affected not part of the id. Release 960139fc ignores them
+ * @param affected not part of the id
  */
 public record Loss(
         String origin, String topic, List<Integer> partitions, String message, List<AffectedNames> affected) {
@@ -96,7 +94,7 @@ public record Loss(
                 .collect(Collectors.joining());
     }
 
-    /** Derived from the content, so that a repeated report adds nothing. Release 960139fc computes it too. */
+    /** Derived from the content, so that a repeated report adds nothing. Stored losses have it as their key. */
     public String id() {
         return UUID.nameUUIDFromBytes((origin + "\n" + topic + "\n" + storedMessage()).getBytes(UTF_8))
                 .toString()
@@ -107,19 +105,19 @@ public record Loss(
         return image.entries().get(STORED).values();
     }
 
-    /** Logs the losses, and stores them if all nodes know this kind of entry. */
+    /** Logs and stores the losses. */
     public static void report(EntryEditor entries, Collection<Loss> losses) {
         losses.forEach(loss -> LOG.log(
                 System.Logger.Level.WARNING,
                 "Loss in {0}: {1}",
                 loss.origin,
                 loss.message + loss.describeAffected(any -> true, any -> true)));
-        if (!losses.isEmpty() && entries.get(FeatureLevels.FINALIZED).isEnabled(Feature.RECOVERY)) {
+        if (!losses.isEmpty()) {
             store(entries, losses);
         }
     }
 
-    /** For a cluster that has no nodes yet. Others use {@link #report}. */
+    /** Like {@link #report}, for a caller that shows the losses itself. */
     public static void store(EntryEditor entries, Collection<Loss> losses) {
         Set<String> ids = new HashSet<>(entries.get(STORED).keySet());
         Map<List<String>, List<String>> rows = new HashMap<>();

@@ -1,7 +1,5 @@
 package io.rowlock.broker.cluster.loss;
 
-import io.rowlock.broker.cluster.feature.Feature;
-import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.image.EntryEditor;
 import io.rowlock.broker.cluster.image.EntryKind;
 import io.rowlock.broker.cluster.image.PartitionId;
@@ -23,12 +21,8 @@ public final class UncleanPartitions {
     private UncleanPartitions() {}
 
     public static void add(EntryEditor entries, Set<PartitionId> ids) {
-        if (entries.get(FeatureLevels.FINALIZED).isEnabled(Feature.RECOVERY)) {
-            entries.update(
-                    STORED,
-                    ids.stream().collect(Collectors.toMap(PartitionId.FIELDS::encode, id -> List.of())),
-                    Set.of());
-        }
+        entries.update(
+                STORED, ids.stream().collect(Collectors.toMap(PartitionId.FIELDS::encode, id -> List.of())), Set.of());
     }
 
     /** Reads nothing if there are none. */

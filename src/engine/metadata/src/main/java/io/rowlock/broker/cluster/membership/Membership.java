@@ -47,6 +47,11 @@ public final class Membership {
 
         /** Another process has the node id. This process must exit. */
         void onReplaced();
+
+        /** The node cannot register again, because a restore has brought back the levels of older nodes that run. It must exit. */
+        default void onOlderNodesRunning(RegistrationResult.OlderNodesRunning older) {
+            onReplaced();
+        }
     }
 
     /** One registration with its lease. */
@@ -218,6 +223,8 @@ public final class Membership {
             } else if (result instanceof RegistrationResult.Registered registered) {
                 outage.succeeded();
                 listener.onRejoined(registered, Duration.ofNanos(clock.monotonicNanos() - sinceNanos));
+            } else if (result instanceof RegistrationResult.OlderNodesRunning older) {
+                listener.onOlderNodesRunning(older);
             } else {
                 listener.onReplaced();
             }

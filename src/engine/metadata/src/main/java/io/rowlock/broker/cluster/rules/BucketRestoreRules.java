@@ -2,7 +2,6 @@ package io.rowlock.broker.cluster.rules;
 
 import io.rowlock.broker.cluster.backup.BackupState;
 import io.rowlock.broker.cluster.backup.RestoreOrigin;
-import io.rowlock.broker.cluster.feature.Feature;
 import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.feature.FeatureRules;
 import io.rowlock.broker.cluster.image.MetadataEntries;
@@ -78,7 +77,7 @@ public final class BucketRestoreRules {
                                         ? LinkDefinition.Mode.PAUSED
                                         : LinkDefinition.Mode.FAILED_OVER)
                         .storeIn(entries));
-        FeatureRules.raise(entries, new FeatureLevels(Map.of(Feature.OBJECT_STORAGE.featureName(), 1)));
+        FeatureRules.raise(entries, FeatureLevels.FLOOR);
 
         long floor = Math.max(nextProducerId, ProducerIdFloor.of(image)) + RollbackCheck.PRODUCER_IDS_MARGIN;
         tx.add(new ProducerIdsAllocated(floor));

@@ -68,7 +68,7 @@ final class EntryRestoreRules {
     static void onTimelineJoined(
             MetadataTransaction tx, LastSeenMetadata node, TimelinePosition seen, boolean writesBack) {
         RestoredRights state = tx.entries().get(RestoredRights.STORED);
-        // There is no state if a node of release d81aebf started the timeline, at a time when no rights could exist.
+        // There is no state if a node of release 0.0.1 started the timeline, at a time when no rights could exist.
         if (!state.equals(RestoredRights.NONE)) {
             new EntryRestoreRules(tx, node).join(seen, state, writesBack);
         }
@@ -161,6 +161,7 @@ final class EntryRestoreRules {
                 .map(AuthenticatingNodes::key)
                 .collect(Collectors.toMap(key -> key, key -> declared.getOrDefault(key, List.of())));
         entries.replaceAll(target.update(AuthenticatingNodes.ANY.name(), missingNodes, Set.of()));
+        FeatureRules.raise(entries, stored.get(FeatureLevels.FINALIZED));
         FeatureRules.raise(entries, known.get(FeatureLevels.FINALIZED));
     }
 

@@ -69,6 +69,12 @@ final class FencingRules {
         return expired;
     }
 
+    /** Fences nodes whose leases are expired and locked, in the transaction that registers {@code caller}. */
+    static void fenceAtRegistration(MetadataTransaction tx, Nodes nodes, Set<Integer> expired, int caller) {
+        int changedPartitions = leave(tx, expired, NodeState.FENCED, id -> id == caller || nodes.isActive(id));
+        tx.add(new FencingRecorded(expired, caller, FencingRecorded.Cause.LEASE, changedPartitions));
+    }
+
     /** Stores the report of a refused connection, if it is valid. */
     static void reportRefusal(MetadataTransaction tx, int reporter, long reporterEpoch, int peer, long peerEpoch) {
         Nodes nodes = tx.read().nodes();
@@ -181,22 +187,22 @@ final class FencingRules {
     static void completeShutdown(MetadataTransaction tx, int nodeId, long brokerEpoch) {
         Nodes nodes = tx.read().nodes();
         if (nodes.isServing(nodeId, brokerEpoch)) {
-            leave(tx, nodes, Set.of(nodeId), NodeState.STOPPED);
+            leave(tx, Set.of(nodeId), NodeState.STOPPED, nodes::isActive);
         }
     }
 
     private static void fence(
             MetadataTransaction tx, Nodes nodes, Set<Integer> fenced, int fencedBy, FencingRecorded.Cause cause) {
-        int changedPartitions = leave(tx, nodes, fenced, NodeState.FENCED);
+        int changedPartitions = leave(tx, fenced, NodeState.FENCED, nodes::isActive);
         tx.add(new FencingRecorded(fenced, fencedBy, cause, changedPartitions));
     }
 
     /** Ends the registrations, and elects new leaders for their partitions. Returns the number of changed partitions. */
-    private static int leave(MetadataTransaction tx, Nodes nodes, Set<Integer> leaving, NodeState state) {
+    private static int leave(MetadataTransaction tx, Set<Integer> leaving, NodeState state, IntPredicate active) {
         tx.add(new NodesLeft(leaving, state));
-        IntPredicate staying = id -> nodes.isActive(id) && !leaving.contains(id);
+        IntPredicate staying = id -> active.test(id) && !leaving.contains(id);
         return tx.update(
-                tx.read().partitionsOn(leaving),
+                tx.withChanges(tx.read().partitionsOn(leaving)),
                 (id, row) -> row.with(PartitionRules.onNodesLeft(row.info(), leaving, staying)));
     }
 }

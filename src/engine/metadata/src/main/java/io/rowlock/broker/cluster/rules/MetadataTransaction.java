@@ -99,6 +99,17 @@ public final class MetadataTransaction {
         return changed.size();
     }
 
+    /** Returns the partitions as this transaction has changed them. The reader knows only their stored state. */
+    Map<PartitionId, StoredPartition> withChanges(Map<PartitionId, StoredPartition> stored) {
+        Map<PartitionId, StoredPartition> current = new LinkedHashMap<>(stored);
+        for (MetadataChange change : changes) {
+            if (change instanceof MetadataChange.PartitionsChanged changed) {
+                changed.partitions().forEach(current::replace);
+            }
+        }
+        return current;
+    }
+
     /** Only a partition that keeps a leader can spare a replica. A recovery also changes replicas, but has no leader. */
     private static void addMoved(List<MovedReplica> moved, PartitionId id, PartitionInfo before, PartitionInfo after) {
         if (before.leader() != PartitionInfo.NO_LEADER && after.leader() != PartitionInfo.NO_LEADER) {

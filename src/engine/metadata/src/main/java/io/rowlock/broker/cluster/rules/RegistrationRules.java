@@ -1,8 +1,6 @@
 package io.rowlock.broker.cluster.rules;
 
-import io.rowlock.broker.cluster.balance.BalancerState;
 import io.rowlock.broker.cluster.demotion.Demotion;
-import io.rowlock.broker.cluster.feature.Feature;
 import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.feature.FeatureRules;
 import io.rowlock.broker.cluster.image.NodeInfo;
@@ -24,6 +22,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.function.IntPredicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -56,10 +55,6 @@ final class RegistrationRules {
             return new RegistrationResult.UnsupportedFeatures(unsupported);
         }
         int id = node.nodeId();
-        if (node.hasSecuredListener()
-                && !FeatureRules.isEnabledWith(Feature.SECURITY, tx.entries(), id, node.features())) {
-            return new RegistrationResult.SecurityDisabled();
-        }
         tx.read().lockLease(id);
         Nodes nodes = tx.read().nodes();
         NodeInfo known = nodes.node(id);
@@ -67,6 +62,11 @@ final class RegistrationRules {
         Lease lease = nodes.leases().get(id);
         if (replaced != null && lease != null && lease.isValid(nodes.nowNanos())) {
             return new RegistrationResult.HeldByOther(Duration.ofNanos(lease.untilNanos() - nodes.nowNanos()));
+        }
+        FloorRules floor = new FloorRules(tx, node, nodes);
+        SortedSet<Integer> older = floor.runningOlderNodes();
+        if (!older.isEmpty()) {
+            return new RegistrationResult.OlderNodesRunning(older);
         }
         RegistrationRules rules = new RegistrationRules(tx, node, nodes);
         if (replaced == null) {
@@ -80,9 +80,7 @@ final class RegistrationRules {
             rules.replaceDirectory(replaced);
             RecoveryLosses.onDirectoryReplaced(tx, id);
         }
-        if (isNewCluster(tx, nodes) && node.features().supported().isEnabled(Feature.BALANCER)) {
-            BalancerState.turnOnByDefault(tx.entries());
-        }
+        floor.apply(nodes);
         long epoch = tx.newBrokerEpoch();
         FeatureRules.onRegistered(tx.entries(), id, epoch, node.features());
         node.security().store(tx.entries(), id);
@@ -92,12 +90,6 @@ final class RegistrationRules {
                 new NodeInfo(id, epoch, node.directoryId(), node.rack(), node.endpoints(), NodeState.ACTIVE),
                 node.leaseTtl()));
         return new RegistrationResult.Registered(tx.cluster().clusterId(), epoch, tx.version());
-    }
-
-    /** A cluster that was restored from a bucket has no node either, but it has feature levels. */
-    private static boolean isNewCluster(MetadataTransaction tx, Nodes nodes) {
-        return nodes.byId().isEmpty()
-                && tx.entries().get(FeatureLevels.FINALIZED).byName().isEmpty();
     }
 
     /**

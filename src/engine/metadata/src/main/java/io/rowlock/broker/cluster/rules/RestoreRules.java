@@ -144,6 +144,7 @@ public final class RestoreRules {
         } else {
             EntryRestoreRules.onTimelineStarted(tx, node, seen, check.current(), version);
         }
+        FloorRules.applyIfUnused(tx);
         RestoreLosses.onTimelineStarted(tx, !check.continues(seen), missing, revivedTopics());
         reportReplaced(nameTaken);
         RecoveryLosses.onTimelineStarted(tx, stored);

@@ -28,10 +28,7 @@ public record NodeSecurity(boolean authenticates, @Nullable ClusterSecret propos
         return new NodeSecurity(authenticates, proposedSecret, AuthenticatingNodes.VALUE.encode(settings));
     }
 
-    /**
-     * Stores this in the registration's transaction. The secret is stored at any feature level, so a node has it before its peers
-     * demand it.
-     */
+    /** Stores this in the registration's transaction. */
     public void store(EntryEditor entries, int nodeId) {
         AuthenticatingNodes.declare(entries, nodeId, authenticates, authorization);
         if (proposedSecret != null) {

@@ -209,7 +209,7 @@ public enum StateKind {
             "deletion protection",
             Map.of(),
             kept(LOST_DISK, RESTORE, ADDED_PARTITIONS),
-            kept("It can be set once all nodes support it.", UPGRADE),
+            kept(UPGRADE),
             conditional("As for topic settings.", LOST_COMMITS, REBUILD),
             kept("A link turns it on in the mirror topic, and never off.", PROMOTION, FAILOVER, FAILBACK),
             rejected("Set `deletion.protection=false` first.", RECREATED_TOPIC, RESTORED_TOPIC),
@@ -218,7 +218,7 @@ public enum StateKind {
             "what `v_consumers` shows",
             Map.of(),
             kept(LOST_DISK, ADDED_PARTITIONS, OFF_AND_ON),
-            kept("It is filled once all nodes support it.", UPGRADE),
+            kept(UPGRADE),
             reset(
                     "The next survey measures it again. It may miss a loss that a stopped consumer had not skipped yet.",
                     LOST_COMMITS,
@@ -233,7 +233,7 @@ public enum StateKind {
             "final deletions",
             Map.of("deletion", NOT_UPLOADED),
             kept(ADDED_PARTITIONS),
-            kept("The erasure begins once all nodes support it, and covers earlier deletions.", UPGRADE),
+            kept(UPGRADE),
             conditional("Deletions after the time in `v_deletion` may be undone. Erase the old disks.", LOST_DISK),
             kept("`v_deletion` may show earlier times until the next erasure.", LOST_COMMITS, REBUILD),
             reset(
@@ -443,16 +443,16 @@ public enum StateKind {
                     FAILBACK,
                     ADDED_PARTITIONS,
                     RECREATED_TOPIC),
-            kept("Raised once all nodes support them.", UPGRADE),
+            kept(
+                    "Raised to those of 1.2.0 by the first upgraded node, and further once all nodes support that.",
+                    UPGRADE),
             rejected("A level cannot be lowered.", OFF_AND_ON)),
     DELETED_TOPICS(
             "deleted topics and their restores",
             Map.of("topic-restore", NOT_UPLOADED),
             kept(RESTORED_TOPIC),
             kept(LOST_DISK, ADDED_PARTITIONS, RECREATED_TOPIC),
-            conditional(
-                    "Until all nodes are upgraded, a deleted topic can be restored only as of the last backup.",
-                    UPGRADE),
+            kept(UPGRADE),
             reset(
                     "A running restore fails, and you repeat it. `rowlock doctor` lists a restore with older group offsets.",
                     LOST_COMMITS,

@@ -42,6 +42,8 @@ public interface MetadataStore {
      * <p>Each registration gets a new broker epoch, and raises the leader epoch of the partitions that the node leads.
      * Requests of an earlier process are thus recognized as stale. Registrations take effect in request order, so one
      * whose response was lost never follows a later one.
+     *
+     * <p>It raises the feature levels to the floor of this release, and is rejected while nodes that lack the floor have a lease.
      */
     CompletionStage<RegistrationResult> register(NodeRegistration node);
 

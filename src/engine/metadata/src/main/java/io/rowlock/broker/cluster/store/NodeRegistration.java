@@ -54,11 +54,4 @@ public record NodeRegistration(
     public NodeRegistration with(NodeSecurity next) {
         return new NodeRegistration(nodeId, directoryId, rack, endpoints, leaseTtl, features, directory, next);
     }
-
-    /** Whether a listener encrypts or authenticates. */
-    public boolean hasSecuredListener() {
-        return security.authenticates()
-                || endpoints.values().stream()
-                        .anyMatch(endpoint -> !endpoint.protocol().equals("PLAINTEXT"));
-    }
 }

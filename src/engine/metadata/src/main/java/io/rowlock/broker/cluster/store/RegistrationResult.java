@@ -2,6 +2,7 @@ package io.rowlock.broker.cluster.store;
 
 import io.rowlock.broker.cluster.feature.FeatureLevels;
 import java.time.Duration;
+import java.util.SortedSet;
 
 /** The result of a {@linkplain MetadataStore#register registration}. */
 public sealed interface RegistrationResult {
@@ -21,6 +22,15 @@ public sealed interface RegistrationResult {
     /** The cluster has finalized these levels, and the node does not support them. */
     record UnsupportedFeatures(FeatureLevels levels) implements RegistrationResult {}
 
-    /** The node has a secured listener, and the cluster's security feature is off. */
-    record SecurityDisabled() implements RegistrationResult {}
+    /** These nodes have a lease, and run a release that lacks the {@linkplain FeatureLevels#FLOOR floor} of this one. */
+    record OlderNodesRunning(SortedSet<Integer> nodeIds) implements RegistrationResult {
+
+        /** Tells the operator what to do. */
+        public String advice() {
+            return "The nodes " + nodeIds + " run a release before " + FeatureLevels.FLOOR_RELEASE
+                    + ", and this release cannot run beside them. Upgrade all nodes to " + FeatureLevels.FLOOR_RELEASE
+                    + " first, or stop all of them and then start them with this release. After a crash, wait until"
+                    + " their leases have expired. See docs/manage/upgrade.md.";
+        }
+    }
 }

@@ -2,7 +2,6 @@ package io.rowlock.broker.config.topic;
 
 import io.rowlock.broker.config.BrokerSettings;
 import io.rowlock.broker.config.HiddenConfig;
-import io.rowlock.broker.config.InvalidSettingException;
 import io.rowlock.broker.config.TopicSettings;
 import io.rowlock.broker.config.definition.Setting;
 import io.rowlock.broker.config.definition.SettingType;
@@ -37,15 +36,6 @@ public final class DeletionProtection {
 
     public static boolean isOn(Map<String, String> configs) {
         return Boolean.parseBoolean(configs.get(NAME));
-    }
-
-    /** Release 18d862f0 would delete a protected topic, and stops serving one that has the setting. */
-    public static void checkAvailable(Map<String, String> configs, boolean featureEnabled) {
-        if (!featureEnabled && configs.containsKey(NAME)) {
-            throw new InvalidSettingException(
-                    NAME,
-                    "deletion.protection needs the feature rowlock.recovery.version. Upgrade all nodes, then raise it.");
-        }
     }
 
     /** Adds the retention that a protected topic inherits to its configs. If the nodes' defaults differ, it takes the longest. */

@@ -7,7 +7,7 @@ import java.util.stream.Collectors;
 
 /**
  * Rewrites unusual topic setting values that Kafka accepts to the usual value with the same effect. Only the usual value is stored,
- * because a node of the previous release stops serving a topic that has any other.
+ * so the code that applies a setting needs no case for the others.
  */
 final class EquivalentValues {
 

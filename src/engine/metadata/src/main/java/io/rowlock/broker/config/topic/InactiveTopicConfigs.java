@@ -4,12 +4,10 @@ import static io.rowlock.broker.config.definition.SettingType.INT;
 import static io.rowlock.broker.config.definition.SettingType.LONG;
 import static io.rowlock.broker.config.definition.ValueRule.atLeast;
 
-import io.rowlock.broker.config.InvalidSettingException;
 import io.rowlock.broker.config.definition.Setting;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
@@ -48,27 +46,13 @@ public final class InactiveTopicConfigs {
     }
 
     /**
-     * Returns the configs to store for a topic. Logs a warning for the first value of each inactive config that differs from its default.
+     * Logs a warning for the first value of each inactive config that differs from its default.
      *
      * @param accepted in canonical form
-     * @param knownToAllNodes false drops the inactive configs and those of tiering, because release d81aebf stops serving a topic that has one
-     * @throws InvalidSettingException if an effective config would have to be dropped
      */
-    public static Map<String, String> toStore(Map<String, String> accepted, boolean knownToAllNodes) {
-        Map<String, String> stored = new TreeMap<>(accepted);
-        if (!knownToAllNodes) {
-            for (String name : List.of(TopicConfigs.DEAD_LETTER_GROUP_ENABLE.name(), TieringConfigs.ENABLE.name())) {
-                if (Boolean.parseBoolean(stored.remove(name))) {
-                    throw new InvalidSettingException(
-                            name,
-                            name
-                                    + " needs the feature rowlock.topic.config.version. Upgrade all nodes, then raise it.");
-                }
-            }
-            TieringConfigs.ALL.forEach(setting -> stored.remove(setting.name()));
-        }
+    public static void warnOfIgnored(Map<String, String> accepted) {
         for (Setting setting : ALL) {
-            String value = knownToAllNodes ? stored.get(setting.name()) : stored.remove(setting.name());
+            String value = accepted.get(setting.name());
             if (value != null && !value.equals(setting.defaultValue()) && WARNED.add(setting.name())) {
                 LOG.log(
                         System.Logger.Level.WARNING,
@@ -78,6 +62,5 @@ public final class InactiveTopicConfigs {
                         setting.limitation());
             }
         }
-        return stored;
     }
 }

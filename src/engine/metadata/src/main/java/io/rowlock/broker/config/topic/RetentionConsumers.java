@@ -1,6 +1,5 @@
 package io.rowlock.broker.config.topic;
 
-import io.rowlock.broker.config.InvalidSettingException;
 import io.rowlock.broker.config.definition.Setting;
 import io.rowlock.broker.config.definition.SettingType;
 import io.rowlock.broker.config.definition.ValueRule;
@@ -83,14 +82,6 @@ public record RetentionConsumers(
 
     public static boolean isSetting(String name) {
         return name.equals(NAMES) || name.equals(MAX_MS);
-    }
-
-    /** Release 960139fc stops serving a topic that has one of the settings. */
-    public static void checkAvailable(Map<String, String> configs, boolean featureEnabled) {
-        if (!featureEnabled && configs.keySet().stream().anyMatch(RetentionConsumers::isSetting)) {
-            throw new InvalidSettingException(
-                    NAMES, NAMES + " needs the feature rowlock.consumer.version. Upgrade all nodes, then raise it.");
-        }
     }
 
     public static boolean isPrefix(String name) {

@@ -4,7 +4,6 @@ import static io.rowlock.broker.config.definition.SettingType.BOOLEAN;
 import static io.rowlock.broker.config.definition.SettingType.STRING;
 import static io.rowlock.broker.config.definition.ValueRule.oneOf;
 
-import io.rowlock.broker.config.InvalidSettingException;
 import io.rowlock.broker.config.definition.Setting;
 import java.util.List;
 import java.util.Locale;
@@ -74,22 +73,5 @@ public final class SchemaConfigs {
 
     public static SchemaRule valueRule(Function<Setting, String> values) {
         return VALUE.rule(values);
-    }
-
-    /**
-     * Checks that a topic gets none of these settings before all nodes know them.
-     *
-     * @param before the topic's own configs; empty for a new topic
-     * @throws InvalidSettingException if it would
-     */
-    public static void checkAvailable(Map<String, String> before, Map<String, String> after, boolean featureEnabled) {
-        for (String name : after.keySet()) {
-            if (!featureEnabled && contains(name) && !before.containsKey(name)) {
-                throw new InvalidSettingException(
-                        name,
-                        name
-                                + " needs the feature rowlock.schema.validation.version. Upgrade all nodes, then raise it.");
-            }
-        }
     }
 }

@@ -16,15 +16,13 @@ public final class TieringRules {
      *
      * @param before the topic's own configs; empty for a new topic
      * @param after in canonical form
-     * @param featureEnabled whether all nodes support tiered topics. Release 80f7a89e stops serving one
      * @throws InvalidSettingException if the change is invalid
      */
-    public static void check(
-            Map<String, String> before, Map<String, String> after, BrokerSettings broker, boolean featureEnabled) {
+    public static void check(Map<String, String> before, Map<String, String> after, BrokerSettings broker) {
         boolean wasTiered = TieringConfigs.isEnabled(before);
         if (TieringConfigs.isEnabled(after)) {
             if (!wasTiered) {
-                checkAvailable(broker, featureEnabled);
+                checkAvailable(broker);
             }
             checkConsistency(TopicSettings.resolve(after, broker));
         } else if (wasTiered && !Boolean.parseBoolean(after.get(TieringConfigs.DELETE_ON_DISABLE.name()))) {
@@ -37,26 +35,12 @@ public final class TieringRules {
         }
     }
 
-    /** Release 18d862f0 stops serving a topic that has {@link TieringConfigs#OUTAGE_POLICY}. */
-    public static void checkOutagePolicy(Map<String, String> configs, boolean featureEnabled) {
-        if (!featureEnabled && configs.containsKey(TieringConfigs.OUTAGE_POLICY.name())) {
-            throw invalid(
-                    TieringConfigs.OUTAGE_POLICY,
-                    "remote.log.outage.policy needs the feature rowlock.recovery.version. Upgrade all nodes, then raise it.");
-        }
-    }
-
-    private static void checkAvailable(BrokerSettings broker, boolean featureEnabled) {
+    private static void checkAvailable(BrokerSettings broker) {
         if (!broker.hasBucket()) {
             throw invalid(
                     TieringConfigs.ENABLE,
                     "Tiered Storage functionality is disabled in the broker. Topic cannot be configured with"
                             + " remote log storage. Set rowlock.object-storage.url on all nodes.");
-        }
-        if (!featureEnabled) {
-            throw invalid(
-                    TieringConfigs.ENABLE,
-                    "remote.storage.enable needs the feature rowlock.object.storage.version. Upgrade all nodes, then raise it.");
         }
     }
 

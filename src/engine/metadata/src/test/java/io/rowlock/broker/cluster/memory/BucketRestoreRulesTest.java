@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rowlock.broker.cluster.backup.BackupState;
 import io.rowlock.broker.cluster.backup.ManifestId;
 import io.rowlock.broker.cluster.backup.RestoreOrigin;
-import io.rowlock.broker.cluster.feature.Feature;
 import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.image.MetadataDelta;
 import io.rowlock.broker.cluster.image.MetadataEntries;
@@ -73,8 +72,7 @@ class BucketRestoreRulesTest {
                 .containsExactly("acl", "backup", "feature", "producer-id-floor", "restored-from");
         assertThat(image.brokerOverrides().allNodes()).containsOnlyKeys("log.retention.ms");
         assertThat(image.entries().rows("acl")).isEqualTo(row);
-        assertThat(FeatureLevels.finalizedIn(image).isEnabled(Feature.OBJECT_STORAGE))
-                .isTrue();
+        assertThat(FeatureLevels.finalizedIn(image)).isEqualTo(FeatureLevels.FLOOR);
         assertThat(image.entries().get(RestoreOrigin.STORED)).contains(new RestoreOrigin("original", MANIFEST, true));
     }
 

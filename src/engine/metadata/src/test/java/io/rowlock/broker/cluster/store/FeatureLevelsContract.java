@@ -1,5 +1,6 @@
 package io.rowlock.broker.cluster.store;
 
+import static io.rowlock.broker.cluster.store.MetadataStoreContract.TTL;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.broker.cluster.feature.Feature;
@@ -7,7 +8,6 @@ import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.feature.FeatureRules;
 import io.rowlock.broker.cluster.feature.FeatureUpgrade;
 import io.rowlock.broker.cluster.feature.NodeFeatures;
-import io.rowlock.broker.cluster.image.Endpoint;
 import io.rowlock.broker.cluster.image.EntryKind;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.PartitionId;
@@ -17,13 +17,14 @@ import io.rowlock.broker.cluster.security.ClusterSecret;
 import io.rowlock.broker.cluster.security.ClusterSecrets;
 import io.rowlock.broker.cluster.security.NodeSecurity;
 import io.rowlock.testkit.wait.Wait;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -31,9 +32,10 @@ import org.junit.jupiter.api.Test;
 public abstract class FeatureLevelsContract extends DirectoryContract {
 
     private static final NodeFeatures OLD = new NodeFeatures(FeatureLevels.NONE, FeatureUpgrade.AUTO);
+    private static final NodeFeatures PREVIOUS = new NodeFeatures(FeatureLevels.FLOOR, FeatureUpgrade.AUTO);
     private static final NodeFeatures MANUAL = new NodeFeatures(FeatureLevels.SUPPORTED, FeatureUpgrade.MANUAL);
     private static final NodeSecurity AUTHENTICATING = new NodeSecurity(true, null);
-    private static final String NAME = Feature.TOPIC_CONFIGS.featureName();
+    private static final String NAME = Feature.SAFE_DEFAULTS.featureName();
     private static final EntryKind<Map<List<String>, List<String>>> SAMPLE = new EntryKind<>("sample", rows -> rows);
 
     private static NodeRegistration node(int id, NodeFeatures features) {
@@ -132,19 +134,80 @@ public abstract class FeatureLevelsContract extends DirectoryContract {
     }
 
     @Test
-    void aSecuredNodeIsRejectedUntilSecurityIsOn() {
+    void aNodeIsRejectedWhileANodeBelowTheFloorHasALease() {
         register(node(1, OLD));
-        MetadataImage before = image();
-        NodeRegistration encrypting = new NodeRegistration(
-                2, new UUID(2, 2), null, Map.of("peer", new Endpoint("node-2", 9093, "SSL")), Duration.ofMinutes(1));
-        for (NodeRegistration secured :
-                List.of(encrypting, node(2, NodeFeatures.DEFAULT).with(AUTHENTICATING))) {
-            assertThat(Wait.result(store().register(secured))).isEqualTo(new RegistrationResult.SecurityDisabled());
-        }
-        assertThat(image().version()).isEqualTo(before.version());
+        register(node(2, OLD));
+        register(node(3, OLD));
+        shutDown(3);
+        long version = image().version();
 
-        register(node(1, NodeFeatures.DEFAULT).with(AUTHENTICATING));
-        assertThat(finalized().isEnabled(Feature.SECURITY)).isTrue();
+        assertThat(Wait.result(store().register(node(1, NodeFeatures.DEFAULT))))
+                .isEqualTo(new RegistrationResult.OlderNodesRunning(new TreeSet<>(Set.of(2))));
+        assertThat(image().version()).isEqualTo(version);
+        assertThat(finalized()).isEqualTo(FeatureLevels.NONE);
+    }
+
+    @Test
+    void theFirstNodeAfterAFullStopRaisesTheLevelsToTheFloor() {
+        register(node(1, OLD));
+        register(node(2, OLD));
+        shutDown(2);
+
+        register(node(1, MANUAL).with(AUTHENTICATING));
+        assertThat(finalized()).isEqualTo(FeatureLevels.FLOOR);
+        assertThat(Wait.result(store().register(node(2, OLD))))
+                .isEqualTo(new RegistrationResult.UnsupportedFeatures(FeatureLevels.FLOOR));
+        register(node(2, PREVIOUS));
+    }
+
+    @Test
+    void aNodeBelowTheFloorCannotRenewItsExpiredLease() {
+        register(node(1, OLD));
+        register(node(2, OLD));
+        PartitionId ledByOlder = create(2, 1);
+        PartitionId ledByUpgraded = create(1, 2);
+        int leaderEpoch = now(ledByUpgraded).leaderEpoch();
+        elapse(TTL.plusSeconds(1));
+
+        join(1);
+        assertThat(finalized()).isEqualTo(FeatureLevels.FLOOR);
+        assertThat(renew(2)).isEqualTo(LeaseRenewal.FENCED);
+        for (PartitionId id : List.of(ledByOlder, ledByUpgraded)) {
+            assertThat(now(id).leader()).isEqualTo(1);
+            assertThat(now(id).inSyncReplicas()).containsExactly(1);
+        }
+        assertThat(now(ledByUpgraded).leaderEpoch()).isGreaterThan(leaderEpoch);
+    }
+
+    @Test
+    void aNodeThatLostRecordsDoesNotSucceedAFencedOlderNode() {
+        register(node(1, OLD));
+        register(node(2, OLD));
+        PartitionId id = create(2, 1);
+        elapse(TTL.plusSeconds(1));
+
+        register(registration(1, new UUID(1, 1), true));
+        assertThat(now(id).leader()).isEqualTo(PartitionInfo.NO_LEADER);
+        join(2);
+        assertThat(now(id).leader()).isEqualTo(2);
+    }
+
+    @Test
+    void nodesOfThePreviousReleaseKeepRunningWhenTheirLevelsRiseToTheFloor() {
+        register(node(1, new NodeFeatures(FeatureLevels.FLOOR, FeatureUpgrade.MANUAL)));
+        // That release leaves the levels as they are.
+        Wait.result(store().updateEntries(entries -> {
+            entries.update(
+                    FeatureLevels.FINALIZED,
+                    Map.of(),
+                    FeatureLevels.FLOOR.byName().keySet().stream().map(List::of).collect(Collectors.toSet()));
+            return true;
+        }));
+        assertThat(finalized()).isEqualTo(FeatureLevels.NONE);
+
+        join(2);
+        assertThat(finalized()).isEqualTo(FeatureLevels.FLOOR);
+        assertThat(renew(1)).isEqualTo(LeaseRenewal.CONFIRMED);
     }
 
     @Test
@@ -164,12 +227,12 @@ public abstract class FeatureLevelsContract extends DirectoryContract {
 
     @Test
     void levelsRiseWhenTheLastNodeIsUpgraded() {
-        register(node(1, OLD));
-        register(node(2, OLD));
+        register(node(1, PREVIOUS));
+        register(node(2, PREVIOUS));
         join(1);
         shutDown(2);
         join(1);
-        assertThat(finalized()).isEqualTo(FeatureLevels.NONE);
+        assertThat(finalized()).isEqualTo(FeatureLevels.FLOOR);
         assertThat(update(Map.of(NAME, 1), false).orElseThrow()).contains("Nodes [2] do not support it");
 
         join(2);
@@ -184,16 +247,16 @@ public abstract class FeatureLevelsContract extends DirectoryContract {
         assertThat(update(Map.of(NAME, 1, "unknown.version", 1), false).orElseThrow())
                 .contains("unknown.version");
         assertThat(update(Map.of(NAME, 99), false).orElseThrow()).contains("highest supported");
-        assertThat(finalized()).isEqualTo(FeatureLevels.NONE);
+        assertThat(finalized()).isEqualTo(FeatureLevels.FLOOR);
 
         assertThat(update(Map.of(NAME, 1, "unknown.version", 0), false)).isEmpty();
-        assertThat(finalized().byName()).isEqualTo(Map.of(NAME, 1));
+        assertThat(finalized()).isEqualTo(FeatureLevels.SUPPORTED);
         assertThat(update(Map.of(NAME, 0), false).orElseThrow()).contains("cannot be lowered");
     }
 
     @Test
     void unregisteringTheLastOldNodeRaisesTheLevels() {
-        register(node(2, OLD));
+        register(node(2, PREVIOUS));
         join(1);
         PartitionId id = create(2, 1);
         assertThat(unregister(2)).isEqualTo(UnregisterResult.RUNNING);

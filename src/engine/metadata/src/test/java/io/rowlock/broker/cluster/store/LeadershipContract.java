@@ -4,8 +4,6 @@ import static io.rowlock.broker.cluster.store.MetadataStoreContract.TTL;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.rowlock.broker.cluster.feature.Feature;
-import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.image.MetadataDelta;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.NodeState;
@@ -328,11 +326,6 @@ public abstract class LeadershipContract {
 
     @Test
     void eachUncleanElectionIsALossOfItsOwnWithAllPartitions() {
-        Wait.result(store().updateEntries(entries -> {
-            entries.update(
-                    FeatureLevels.FINALIZED, Map.of(List.of(Feature.RECOVERY.featureName()), List.of("1")), Set.of());
-            return true;
-        }));
         join(1, 2);
         List<Integer> indexes = IntStream.range(0, 300).boxed().toList();
         UUID topic = create(Collections.nCopies(indexes.size(), List.of(1, 2)));

@@ -3,6 +3,7 @@ package io.rowlock.broker.cluster.store;
 import static io.rowlock.broker.cluster.store.MetadataStoreContract.TTL;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rowlock.broker.cluster.feature.NodeFeatures;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.image.PartitionInfo;
@@ -79,14 +80,17 @@ public abstract class MovedReplicasContract<S extends MetadataStore & Leadership
         final S store = access(memory);
         long brokerEpoch;
         NodeSecurity security = NodeSecurity.NONE;
+        NodeFeatures features = NodeFeatures.DEFAULT;
 
         Node(int id) {
             this.id = id;
         }
 
         Node join() {
-            brokerEpoch = ((Registered) Wait.result(store.register(
-                            new NodeRegistration(id, new UUID(id, id), null, Map.of(), TTL).with(security))))
+            brokerEpoch = ((Registered)
+                            Wait.result(store.register(new NodeRegistration(id, new UUID(id, id), null, Map.of(), TTL)
+                                    .with(security)
+                                    .with(features))))
                     .brokerEpoch();
             return this;
         }

@@ -2,8 +2,9 @@ package io.rowlock.broker.cluster.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rowlock.broker.cluster.feature.Feature;
 import io.rowlock.broker.cluster.feature.FeatureLevels;
+import io.rowlock.broker.cluster.feature.FeatureUpgrade;
+import io.rowlock.broker.cluster.feature.NodeFeatures;
 import io.rowlock.broker.cluster.image.EntryKind;
 import io.rowlock.broker.cluster.image.MetadataDelta;
 import io.rowlock.broker.cluster.image.MetadataImage;
@@ -172,18 +173,9 @@ public abstract class RecoveryContract<S extends MetadataStore & LeadershipStore
         assertThat(two.recovering().replicas()).isEmpty();
     }
 
-    private void enableLosses(Node node) {
-        Wait.result(node.store.updateEntries(entries -> {
-            entries.update(
-                    FeatureLevels.FINALIZED, Map.of(List.of(Feature.RECOVERY.featureName()), List.of("1")), Set.of());
-            return true;
-        }));
-    }
-
     @Test
     void aLossNamesItsTimeAndTheTopicsThatAUserMayDescribe() {
         Node one = join(1);
-        enableLosses(one);
         UUID deleted = new UUID(0, 7);
         one.create(1);
         Wait.result(
@@ -209,7 +201,6 @@ public abstract class RecoveryContract<S extends MetadataStore & LeadershipStore
     void aTopicThatItsPredecessorReplacesIsALoss() {
         Node one = join(1);
         UUID deleted = one.create(1).topicId();
-        enableLosses(one);
         Runnable restore = backUp();
         String name = Objects.requireNonNull(one.look().topic(deleted)).name();
         Wait.result(one.store.deleteTopics(List.of(deleted)));
@@ -475,6 +466,53 @@ public abstract class RecoveryContract<S extends MetadataStore & LeadershipStore
 
         assertThat(one.look().entries().get(kind)).containsExactly(List.of("new"));
         assertThat(FeatureLevels.finalizedIn(one.look())).isEqualTo(FeatureLevels.SUPPORTED);
+    }
+
+    @Test
+    void aRestoreFromBeforeTheUpgradeKeepsTheFloor() {
+        Node one = joinBelowFloor(1);
+        Runnable restore = backUp();
+        one.join();
+        one.follow();
+        restore.run();
+
+        assertThat(FeatureLevels.finalizedIn(one.look())).isEqualTo(FeatureLevels.SUPPORTED);
+    }
+
+    @Test
+    void aNodeThatRemembersNoLevelsRaisesThemAgainAfterARestore() {
+        Node one = joinBelowFloor(1);
+        Runnable restore = backUp();
+        one.join();
+        one.look();
+        restore.run();
+        one.restart();
+
+        assertThat(FeatureLevels.finalizedIn(one.look())).isEqualTo(FeatureLevels.SUPPORTED);
+    }
+
+    /** Node 2 does not notice the restore, and node 1 then writes back an image from before the upgrade. */
+    @Test
+    void anImageFromBeforeTheUpgradeDoesNotLowerTheLevels() {
+        Node one = joinBelowFloor(1);
+        Wait.result(one.store.releaseLease(1, one.brokerEpoch));
+        Runnable restore = backUp();
+        for (int i = 0; i < 5; i++) {
+            one.create(1);
+        }
+        one.follow();
+        restore.run();
+        join(2);
+
+        assertThat(FeatureLevels.finalizedIn(one.look())).isEqualTo(FeatureLevels.FLOOR);
+    }
+
+    private Node joinBelowFloor(int id) {
+        Node node = new Node(id);
+        node.features = new NodeFeatures(FeatureLevels.NONE, FeatureUpgrade.AUTO);
+        node.join();
+        node.features = NodeFeatures.DEFAULT;
+        return node;
     }
 
     /** Node 1 has led epoch 3, and has records of epoch 1. Node 2 has 5 committed records, and its log ends at 20 in epoch 2. */

@@ -1,7 +1,6 @@
 package io.rowlock.broker.config.topic;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rowlock.broker.config.BrokerSettings;
 import io.rowlock.broker.config.TopicSettings;
@@ -30,13 +29,5 @@ class SchemaConfigsTest {
                 .map(each -> each.setting().name())
                 .filteredOn(SchemaConfigs::contains)
                 .containsExactly("confluent.value.schema.validation");
-    }
-
-    @Test
-    void aNewSettingNeedsTheFeature() {
-        assertThatThrownBy(() -> SchemaConfigs.checkAvailable(Map.of(), CONFLUENT, false))
-                .hasMessageContaining("rowlock.schema.validation.version");
-        SchemaConfigs.checkAvailable(Map.of(), CONFLUENT, true);
-        SchemaConfigs.checkAvailable(CONFLUENT, CONFLUENT, false);
     }
 }

@@ -31,24 +31,22 @@ class TieringRulesTest {
     }
 
     @Test
-    void turningTieringOnNeedsABucketAndTheFeature() {
-        assertThatThrownBy(() -> TieringRules.check(Map.of(), TIERED, BrokerSettings.DEFAULTS, true))
+    void turningTieringOnNeedsABucket() {
+        assertThatThrownBy(() -> TieringRules.check(Map.of(), TIERED, BrokerSettings.DEFAULTS))
                 .hasMessageStartingWith("Tiered Storage functionality is disabled in the broker.");
-        assertThatThrownBy(() -> TieringRules.check(Map.of(), TIERED, BUCKET, false))
-                .hasMessageContaining("rowlock.object.storage.version");
     }
 
     @Test
     void aNodeWithoutABucketCanChangeATieredTopic() {
-        assertThatCode(() -> TieringRules.check(TIERED, tiered("retention.ms=5"), BrokerSettings.DEFAULTS, true))
+        assertThatCode(() -> TieringRules.check(TIERED, tiered("retention.ms=5"), BrokerSettings.DEFAULTS))
                 .doesNotThrowAnyException();
     }
 
     @Test
     void turningTieringOffNeedsConsentToTheDeletion() {
-        assertThatThrownBy(() -> TieringRules.check(TIERED, Map.of(), BUCKET, true))
+        assertThatThrownBy(() -> TieringRules.check(TIERED, Map.of(), BUCKET))
                 .hasMessageStartingWith("It is invalid to disable remote storage without deleting remote data.");
-        assertThatCode(() -> TieringRules.check(TIERED, parse("remote.log.delete.on.disable=true"), BUCKET, true))
+        assertThatCode(() -> TieringRules.check(TIERED, parse("remote.log.delete.on.disable=true"), BUCKET))
                 .doesNotThrowAnyException();
     }
 
@@ -63,10 +61,10 @@ class TieringRulesTest {
             remote.log.copy.disable=true local.retention.bytes=5 | Set `local.retention.bytes` to -2. Lowering `retention.bytes`
             """)
     void inconsistentValuesAreRejectedOnlyWhileTheTopicIsTiered(String pairs, String message) {
-        assertThatThrownBy(() -> TieringRules.check(TIERED, tiered(pairs), BUCKET, true))
+        assertThatThrownBy(() -> TieringRules.check(TIERED, tiered(pairs), BUCKET))
                 .isInstanceOf(InvalidSettingException.class)
                 .hasMessageContaining(message);
-        assertThatCode(() -> TieringRules.check(Map.of(), parse(pairs), BrokerSettings.DEFAULTS, false))
+        assertThatCode(() -> TieringRules.check(Map.of(), parse(pairs), BrokerSettings.DEFAULTS))
                 .doesNotThrowAnyException();
     }
 
@@ -79,7 +77,7 @@ class TieringRulesTest {
                 "remote.log.copy.disable=true retention.bytes=7 local.retention.bytes=7"
             })
     void consistentValuesAreAccepted(String pairs) {
-        assertThatCode(() -> TieringRules.check(Map.of(), tiered(pairs), BUCKET, true))
+        assertThatCode(() -> TieringRules.check(Map.of(), tiered(pairs), BUCKET))
                 .doesNotThrowAnyException();
     }
 
@@ -90,19 +88,7 @@ class TieringRulesTest {
         assertThat(TopicSettings.resolve(TIERED, broker).tiering())
                 .isEqualTo(new TieringSettings(true, false, 60, 70, false));
         assertThat(broker.ineffective()).isEmpty();
-        assertThatThrownBy(() -> TieringRules.check(Map.of(), tiered("retention.ms=50"), broker, true))
+        assertThatThrownBy(() -> TieringRules.check(Map.of(), tiered("retention.ms=50"), broker))
                 .hasMessageStartingWith("Invalid value 60 for configuration local.retention.ms");
-    }
-
-    @Test
-    void aReleaseThatDoesNotKnowTheConfigsNeverSeesThem() {
-        assertThat(InactiveTopicConfigs.toStore(
-                        parse(
-                                "remote.storage.enable=false remote.log.copy.disable=true remote.log.delete.on.disable=true"
-                                        + " local.retention.ms=1 local.retention.bytes=1 retention.ms=2"),
-                        false))
-                .isEqualTo(parse("retention.ms=2"));
-        assertThatThrownBy(() -> InactiveTopicConfigs.toStore(TIERED, false))
-                .hasMessageContaining("rowlock.topic.config.version");
     }
 }

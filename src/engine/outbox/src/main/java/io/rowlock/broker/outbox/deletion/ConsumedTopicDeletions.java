@@ -1,8 +1,6 @@
 package io.rowlock.broker.outbox.deletion;
 
 import io.rowlock.broker.cluster.MetadataAccess;
-import io.rowlock.broker.cluster.feature.Feature;
-import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.cluster.store.DeleteTopicResult;
@@ -56,9 +54,6 @@ public record ConsumedTopicDeletions(
 
     /** Like {@link MetadataStore#deleteTopics}. After a failure, the cluster may still delete them. */
     public CompletionStage<List<DeleteTopicResult>> delete(List<UUID> ids) {
-        if (!FeatureLevels.finalizedIn(metadata.cache().image()).isEnabled(Feature.CONTINUED_TOPICS)) {
-            return metadata.store().deleteTopics(ids);
-        }
         List<TopicInfo> topics = find(ids);
         return Stages.forEach(relays.entrySet(), relay -> search(relay.getKey(), relay.getValue(), topics))
                 .thenCompose(found -> {

@@ -2,9 +2,6 @@ package io.rowlock.broker.outbox.sink;
 
 import io.rowlock.broker.alert.AlertKind;
 import io.rowlock.broker.alert.AlertSink;
-import io.rowlock.broker.cluster.feature.Feature;
-import io.rowlock.broker.cluster.feature.FeatureLevels;
-import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.cluster.loss.Divergence;
 import io.rowlock.broker.outbox.RelayEnvironment;
@@ -207,16 +204,10 @@ final class SinkSession {
     }
 
     private TopicInfo readableTopic() {
-        MetadataImage image = environment.image().get();
-        Feature needed = sink.mode() == Sink.Mode.INBOX ? Feature.RECOVERY : Feature.SINKS;
-        if (!FeatureLevels.finalizedIn(image).isEnabled(needed)) {
-            throw new IllegalStateException(
-                    "The feature " + needed.featureName() + " is off: upgrade all nodes, then raise it");
-        }
         if (!access().permits(AclOperation.READ, ResourceType.TOPIC, sink.topic())) {
             throw new IllegalStateException(sink.principal() + " has no READ permission on topic " + sink.topic());
         }
-        TopicInfo topic = image.topic(sink.topic());
+        TopicInfo topic = environment.image().get().topic(sink.topic());
         if (topic == null) {
             throw new IllegalStateException("Topic " + sink.topic() + " does not exist");
         }

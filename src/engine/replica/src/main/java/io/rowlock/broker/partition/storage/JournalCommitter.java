@@ -100,7 +100,7 @@ public final class JournalCommitter {
     }
 
     private boolean shouldOverlap() {
-        return running < journal.inFlightMax()
+        return running < Journal.IN_FLIGHT_MAX
                 && fastestNanos >= SLOW_COMMIT_NANOS
                 && journal.openBytes() >= LARGE_GROUP_BYTES;
     }

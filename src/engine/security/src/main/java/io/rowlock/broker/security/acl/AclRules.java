@@ -1,7 +1,5 @@
 package io.rowlock.broker.security.acl;
 
-import io.rowlock.broker.cluster.feature.Feature;
-import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.image.EntryEditor;
 import io.rowlock.broker.security.OrphanedRights;
 import io.rowlock.protocol.ErrorCode;
@@ -40,11 +38,6 @@ public final class AclRules {
         }
     }
 
-    static final Result FEATURE_OFF = Result.failed(
-            ErrorCode.UNSUPPORTED_VERSION,
-            "ACLs need level 1 of the feature " + Feature.SECURITY.featureName()
-                    + ". Upgrade all nodes, or raise the level with rowlock cluster features.");
-
     public static final Result LOCKOUT = Result.failed(ErrorCode.POLICY_VIOLATION, Administrators.LOCKOUT);
 
     private AclRules() {}
@@ -54,9 +47,6 @@ public final class AclRules {
      * copied becomes this cluster's own, so that the link no longer removes it.
      */
     public static Result create(EntryEditor entries, Collection<Acl> acls) {
-        if (!isEnabled(entries)) {
-            return FEATURE_OFF;
-        }
         List<Acl> stored = entries.get(AclSet.STORED).all();
         Set<Acl> added = new LinkedHashSet<>(acls);
         stored.forEach(added::remove);
@@ -72,9 +62,6 @@ public final class AclRules {
 
     /** Deletes the matches of each filter. Returns one result for each filter. */
     public static List<Result> delete(EntryEditor entries, List<AclFilter> filters) {
-        if (!isEnabled(entries)) {
-            return filters.stream().map(filter -> FEATURE_OFF).toList();
-        }
         List<Acl> stored = entries.get(AclSet.STORED).all();
         List<Result> results = new ArrayList<>();
         Set<List<String>> removed = new HashSet<>();
@@ -104,9 +91,5 @@ public final class AclRules {
                 ErrorCode.POLICY_VIOLATION,
                 "A cluster can have at most " + MAX_ACLS + " ACLs, and this one has " + stored
                         + ". Delete some, or use prefixed patterns.");
-    }
-
-    static boolean isEnabled(EntryEditor entries) {
-        return entries.get(FeatureLevels.FINALIZED).isEnabled(Feature.SECURITY);
     }
 }

@@ -37,9 +37,6 @@ public record CopiedAcls(String link) {
 
     /** Replaces all of the link's ACLs, or none. The result has those that were created or deleted. */
     public AclRules.Result replace(EntryEditor entries, Set<Acl> wanted) {
-        if (!AclRules.isEnabled(entries)) {
-            return AclRules.FEATURE_OFF;
-        }
         AclSet stored = entries.get(AclSet.STORED);
         Change change = change(stored, wanted);
         int created = change.affected().size() - change.removed().size();

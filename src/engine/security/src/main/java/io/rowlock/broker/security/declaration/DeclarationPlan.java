@@ -7,8 +7,6 @@ import static io.rowlock.protocol.declaration.ChangeAction.RELEASE;
 import static io.rowlock.protocol.declaration.ChangeAction.UPDATE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.rowlock.broker.cluster.feature.Feature;
-import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.image.EntryEditor;
 import io.rowlock.broker.security.OrphanedRights;
 import io.rowlock.broker.security.acl.Acl;
@@ -72,7 +70,6 @@ public final class DeclarationPlan {
 
     public static DeclarationPlan of(StoredEntries stored, Declared declared, Administrators administrators) {
         DeclarationPlan plan = new DeclarationPlan(stored, declared, administrators);
-        plan.checkFeatures();
         plan.planRevision();
         plan.planUsers();
         plan.planAcls();
@@ -132,17 +129,6 @@ public final class DeclarationPlan {
     private void reject(ErrorCode error, String message) {
         if (rejection == null) {
             rejection = new Rejection(error, message);
-        }
-    }
-
-    private void checkFeatures() {
-        for (Feature feature : List.of(Feature.DECLARATIONS, Feature.SECURITY)) {
-            if (!stored.get(FeatureLevels.FINALIZED).isEnabled(feature)) {
-                reject(
-                        ErrorCode.UNSUPPORTED_VERSION,
-                        "Declarations need level 1 of the feature " + feature.featureName()
-                                + ". Upgrade all nodes, or raise the level with rowlock cluster features.");
-            }
         }
     }
 

@@ -1,8 +1,5 @@
 package io.rowlock.broker.security.peer;
 
-import io.rowlock.broker.cluster.feature.Feature;
-import io.rowlock.broker.cluster.feature.NodeFeatures;
-import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.NodeInfo;
 import io.rowlock.broker.cluster.security.ClusterSecret;
 import io.rowlock.broker.security.peer.PeerChallenge.Side;
@@ -21,13 +18,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/**
- * Runs a {@link PeerChallenge} on each new connection to a peer, before the caller receives it. Thread-safe.
- *
- * <p>While the security feature is off, it still authenticates to every node that has declared support. When the feature turns on,
- * all connections are therefore already authenticated, and it does not matter which node sees the new level first. The choice
- * never depends on what the other side sends.
- */
+/** Runs a {@link PeerChallenge} on each new connection to a peer, before the caller receives it. Thread-safe. */
 public record AuthenticatedNetwork(PeerNetwork network, PeerAuthenticator authenticator, Clock clock)
         implements PeerNetwork {
 
@@ -38,17 +29,11 @@ public record AuthenticatedNetwork(PeerNetwork network, PeerAuthenticator authen
 
     @Override
     public CompletionStage<PeerConnection> connect(String host, int port, Duration limit) {
-        MetadataImage image = authenticator.image();
         PeerAddress address = new PeerAddress(host, port);
-        List<NodeInfo> targets = address.nodes(image);
-        boolean skips = !authenticator.isRequired()
-                && targets.stream()
-                        .anyMatch(node ->
-                                !NodeFeatures.of(node, image).supported().isEnabled(Feature.SECURITY));
+        List<NodeInfo> targets = address.nodes(authenticator.image());
         return network.connect(host, port, limit)
-                .thenCompose(connection -> skips && connection.unverifiedCertificate() == null
-                        ? CompletableFuture.completedFuture(connection)
-                        : authenticate(connection, address, targets).exceptionallyCompose(failure -> {
+                .thenCompose(connection -> authenticate(connection, address, targets)
+                        .exceptionallyCompose(failure -> {
                             connection.close();
                             return CompletableFuture.failedFuture(onFailure(host, port, failure));
                         }));

@@ -31,19 +31,13 @@ public final class PeerAuthenticator {
         this.audit = new AuditLog(clock);
     }
 
-    /** Whether every connection between nodes must be authenticated. True before the first image. */
-    public boolean isRequired() {
-        MetadataImage now = image.get();
-        return now.version() == 0 || FeatureLevels.finalizedIn(now).isEnabled(Feature.SECURITY);
-    }
-
     /** @param claimedNodeId negative if the other side named none */
     public void recordFailure(@Nullable InetSocketAddress other, int claimedNodeId, String reason) {
         audit.loginFailed(LISTENER, other, MECHANISM, claimedNodeId < 0 ? null : "node-" + claimedNodeId, reason);
     }
 
     /**
-     * Whether a self-signed listener rejects plaintext, which it accepts while a node of release 5bdda9de may run. It stays true
+     * Whether a self-signed listener rejects plaintext, which it accepts while a node of release 1.2.0 may run. It stays true
      * even if a restore of PostgreSQL brings back the metadata from before the upgrade.
      */
     public boolean requiresEncryption() {

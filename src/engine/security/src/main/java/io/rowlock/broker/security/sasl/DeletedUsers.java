@@ -42,7 +42,7 @@ final class DeletedUsers {
     static void record(
             EntryEditor entries, Set<String> users, Administrators administrators, OrphanedRights.Author author) {
         TokenRules.removeOfUsers(entries, users);
-        // A node of release 5bdda9de would not resolve the orphans that it deletes or grants.
+        // A node of release 1.2.0 would not resolve the orphans that it deletes or grants.
         if (users.isEmpty() || !entries.get(FeatureLevels.FINALIZED).isEnabled(Feature.SAFE_DEFAULTS)) {
             return;
         }

@@ -2,8 +2,6 @@ package io.rowlock.broker.security.sasl;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.rowlock.broker.cluster.feature.Feature;
-import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.image.EntryEditor;
 import io.rowlock.broker.security.OrphanedRights;
 import io.rowlock.broker.security.acl.AclSet;
@@ -39,9 +37,6 @@ public final class ScramChanges {
             new Result(ErrorCode.UNSUPPORTED_SASL_MECHANISM, "The mechanism must be SCRAM-SHA-256 or SCRAM-SHA-512.");
     private static final Result NOT_FOUND =
             new Result(ErrorCode.RESOURCE_NOT_FOUND, "The user has no credential for this mechanism.");
-    private static final Result FEATURE_OFF = new Result(
-            ErrorCode.UNSUPPORTED_VERSION,
-            "Users need the feature level " + Feature.SECURITY.featureName() + "=1. Upgrade all nodes first.");
     private static final Result TOO_MANY =
             new Result(ErrorCode.POLICY_VIOLATION, "A cluster can have at most " + MAX_USERS + " users.");
 
@@ -162,7 +157,6 @@ public final class ScramChanges {
 
     /** Applies the valid changes, and returns each user's result. A rule for {@code MetadataStore.updateEntries}. */
     public Map<String, Result> applyTo(EntryEditor entries, Administrators administrators) {
-        boolean enabled = entries.get(FeatureLevels.FINALIZED).isEnabled(Feature.SECURITY);
         ScramUsers users = entries.get(ScramUsers.KIND);
         OrphanedRights orphans = entries.get(OrphanedRights.KIND);
         int count = users.names().size();
@@ -178,7 +172,7 @@ public final class ScramChanges {
             String inheritance = orphans.isReplacedBy(user, author)
                     ? null
                     : orphans.problem(user, entries.get(AclSet.STORED), Set.of());
-            Result result = enabled ? decide(change, existing, count, inheritance) : FEATURE_OFF;
+            Result result = decide(change, existing, count, inheritance);
             results.put(user, result);
             if (result.error() == ErrorCode.NONE) {
                 count += existing.isEmpty() ? 1 : change.deleted.equals(existing) ? -1 : 0;

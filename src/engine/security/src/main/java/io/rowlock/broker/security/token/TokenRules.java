@@ -2,8 +2,6 @@ package io.rowlock.broker.security.token;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.rowlock.broker.cluster.feature.Feature;
-import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.image.EntryEditor;
 import io.rowlock.broker.config.security.DelegationTokenSettings;
 import io.rowlock.protocol.ErrorCode;
@@ -66,12 +64,6 @@ public final class TokenRules {
 
     /** Stores a token from {@link #issue}. At a limit, it first removes the expired tokens. */
     public static Result add(EntryEditor entries, DelegationToken token) {
-        if (!entries.get(FeatureLevels.FINALIZED).isEnabled(Feature.DELEGATION_TOKENS)) {
-            return Result.rejected(
-                    ErrorCode.UNSUPPORTED_VERSION,
-                    "delegation tokens need the feature level " + Feature.DELEGATION_TOKENS.featureName()
-                            + "=1. Upgrade all nodes first");
-        }
         if (token.renewers().size() > MAX_RENEWERS) {
             return Result.rejected(
                     ErrorCode.INVALID_REQUEST,

@@ -2,8 +2,6 @@ package io.rowlock.broker.security.acl;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rowlock.broker.cluster.feature.Feature;
-import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.image.EntryEditor;
 import io.rowlock.broker.cluster.memory.InMemoryMetadataStore;
 import io.rowlock.ports.SystemClock;
@@ -15,8 +13,6 @@ import io.rowlock.protocol.acl.Permission;
 import io.rowlock.protocol.acl.ResourceType;
 import io.rowlock.testkit.wait.Wait;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -28,21 +24,8 @@ class AclRulesTest {
     private final InMemoryMetadataStore store = new InMemoryMetadataStore(new SystemClock(), new SystemRandom());
 
     @Test
-    void changesAreRejectedWhileTheFeatureIsOff() {
-        assertThat(List.of(
-                        run(entries -> AclRules.create(entries, acls(0, 1))),
-                        run(entries -> AclRules.delete(entries, List.of(ALL))).get(0)))
-                .allSatisfy(result -> assertThat(result.message()).contains(Feature.SECURITY.featureName()));
-        assertThat(stored()).isZero();
-    }
-
-    @Test
     void aChangeBeyondALimitHasNoEffect() {
-        run(entries -> {
-            entries.update(
-                    FeatureLevels.FINALIZED, Map.of(List.of(Feature.SECURITY.featureName()), List.of("1")), Set.of());
-            return AclRules.create(entries, acls(0, AclRules.MAX_ACLS - 1));
-        });
+        run(entries -> AclRules.create(entries, acls(0, AclRules.MAX_ACLS - 1)));
         assertThat(run(entries -> AclRules.create(entries, acls(-2, 0))).error())
                 .isEqualTo(ErrorCode.POLICY_VIOLATION);
         assertThat(run(entries -> AclRules.create(entries, acls(-1, 5))).acls()).isEqualTo(acls(-1, 0));

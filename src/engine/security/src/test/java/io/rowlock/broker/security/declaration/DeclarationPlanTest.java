@@ -2,8 +2,6 @@ package io.rowlock.broker.security.declaration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rowlock.broker.cluster.feature.Feature;
-import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.image.EntryEditor;
 import io.rowlock.broker.cluster.memory.InMemoryMetadataStore;
 import io.rowlock.broker.security.acl.Acl;
@@ -29,14 +27,7 @@ class DeclarationPlanTest {
     private final InMemoryMetadataStore store = new InMemoryMetadataStore(new SystemClock(), new SystemRandom());
 
     @Test
-    void nothingIsStoredWhileTheFeatureIsOff() {
-        enable(Feature.SECURITY);
-        assertRejected(declared("shop", acls(0, 1), Set.of()), Feature.DECLARATIONS.featureName());
-    }
-
-    @Test
     void aChangeBeyondALimitHasNoEffect() {
-        enable(Feature.SECURITY, Feature.DECLARATIONS);
         run(entries -> AclRules.create(entries, acls(0, AclRules.MAX_ACLS - 1)));
         assertRejected(declared("shop", acls(-2, 0), Set.of("orders")), "at most 50000 ACLs");
         assertThat(apply(declared("shop", acls(-1, 0), Set.of())).rejection()).isNull();
@@ -53,7 +44,6 @@ class DeclarationPlanTest {
 
     @Test
     void aNewUserNeedsAPassword() {
-        enable(Feature.SECURITY, Feature.DECLARATIONS);
         Set<String> none = Set.of();
         assertRejected(
                 new Declared(
@@ -75,7 +65,6 @@ class DeclarationPlanTest {
 
     @Test
     void aLinkNoLongerRemovesAnAdoptedAcl() {
-        enable(Feature.SECURITY, Feature.DECLARATIONS);
         CopiedAcls link = new CopiedAcls("source");
         run(entries -> link.replace(entries, acls(0, 2)));
 
@@ -87,7 +76,6 @@ class DeclarationPlanTest {
 
     @Test
     void aRetryAfterALostResponseSucceeds() {
-        enable(Feature.SECURITY, Feature.DECLARATIONS);
         Declared declared = declared("shop", acls(0, 3), Set.of());
         long confirmed = run(entries -> DeclarationPlan.of(entries::get, declared, Administrators.UNCHECKED))
                 .checksum();
@@ -108,15 +96,6 @@ class DeclarationPlanTest {
 
     private long version() {
         return Wait.result(store.changesSince(0)).version();
-    }
-
-    private void enable(Feature... features) {
-        run(entries -> {
-            for (Feature feature : features) {
-                entries.update(FeatureLevels.FINALIZED, Map.of(List.of(feature.featureName()), List.of("1")), Set.of());
-            }
-            return features;
-        });
     }
 
     private DeclarationPlan apply(Declared declared) {

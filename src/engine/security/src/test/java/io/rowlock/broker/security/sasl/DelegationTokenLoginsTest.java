@@ -2,8 +2,6 @@ package io.rowlock.broker.security.sasl;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rowlock.broker.cluster.feature.Feature;
-import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.memory.InMemoryMetadataStore;
 import io.rowlock.broker.security.token.DelegationToken;
@@ -14,8 +12,6 @@ import io.rowlock.ports.SystemRandom;
 import io.rowlock.testkit.wait.Wait;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
@@ -43,13 +39,8 @@ class DelegationTokenLoginsTest {
     }
 
     private void applyToken(long expiryMillis) {
-        Wait.result(store.updateEntries(entries -> {
-            entries.update(
-                    FeatureLevels.FINALIZED,
-                    Map.of(List.of(Feature.DELEGATION_TOKENS.featureName()), List.of("1")),
-                    Set.of());
-            return TokenRules.add(entries, new DelegationToken(id, "a", "a", List.of(), 0, expiryMillis, expiryMillis));
-        }));
+        Wait.result(store.updateEntries(entries ->
+                TokenRules.add(entries, new DelegationToken(id, "a", "a", List.of(), 0, expiryMillis, expiryMillis))));
         image = image.apply(Wait.result(store.changesSince(image.version())));
     }
 

@@ -23,14 +23,6 @@ class ScramChangesTest {
 
     private final InMemoryMetadataStore store = new InMemoryMetadataStore(new SystemClock(), new SystemRandom());
 
-    private void enableSecurity() {
-        Wait.result(store.updateEntries(entries -> {
-            entries.update(
-                    FeatureLevels.FINALIZED, Map.of(List.of(Feature.SECURITY.featureName()), List.of("1")), Set.of());
-            return true;
-        }));
-    }
-
     private <T> T read(EntryKind<T> kind) {
         return Wait.result(store.updateEntries(entries -> entries.get(kind))).result();
     }
@@ -47,14 +39,7 @@ class ScramChangesTest {
     }
 
     @Test
-    void usersNeedTheFeatureLevel() {
-        assertThat(apply(upsert(new ScramChanges(), "alice"))).containsExactly(ErrorCode.UNSUPPORTED_VERSION);
-        assertThat(read(ScramUsers.KIND).names()).isEmpty();
-    }
-
-    @Test
     void theNumberOfUsersIsLimited() {
-        enableSecurity();
         ScramChanges all = new ScramChanges();
         for (int i = 0; i < ScramChanges.MAX_USERS; i++) {
             upsert(all, "user-" + i);
@@ -69,7 +54,6 @@ class ScramChangesTest {
 
     @Test
     void anInitialUserKeepsItsFirstPassword() {
-        enableSecurity();
         Wait.result(new InitialUser("admin", "first").createIfMissing(store));
         Wait.result(new InitialUser("admin", "second").createIfMissing(store));
         assertThat(read(ScramUsers.KIND).credentials("admin").values())
@@ -80,7 +64,6 @@ class ScramChangesTest {
 
     @Test
     void anInitialUserStaysDeletedAlthoughItWasNoSuperUserAtItsDeletion() {
-        enableSecurity();
         Wait.result(store.updateEntries(entries -> {
             entries.update(
                     FeatureLevels.FINALIZED,
@@ -102,7 +85,6 @@ class ScramChangesTest {
 
     @Test
     void decoysResembleTheRealCredentialsAndTheirKeyNeverChanges() {
-        enableSecurity();
         apply(upsert(new ScramChanges(), "alice"));
         String key = read(Decoys.KEY);
         apply(upsert(new ScramChanges(), "bob"));

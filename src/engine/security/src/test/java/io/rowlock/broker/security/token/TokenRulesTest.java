@@ -6,11 +6,8 @@ import static io.rowlock.protocol.ErrorCode.DELEGATION_TOKEN_OWNER_MISMATCH;
 import static io.rowlock.protocol.ErrorCode.INVALID_REQUEST;
 import static io.rowlock.protocol.ErrorCode.NONE;
 import static io.rowlock.protocol.ErrorCode.POLICY_VIOLATION;
-import static io.rowlock.protocol.ErrorCode.UNSUPPORTED_VERSION;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rowlock.broker.cluster.feature.Feature;
-import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.image.EntryEditor;
 import io.rowlock.broker.cluster.image.EntryKind;
 import io.rowlock.broker.cluster.memory.InMemoryMetadataStore;
@@ -30,7 +27,6 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -43,15 +39,6 @@ class TokenRulesTest {
 
     private static TokenRules rules(long maxLifetime, long expiryTime) {
         return new TokenRules(new DelegationTokenSettings("key", maxLifetime, expiryTime, Duration.ofHours(1)));
-    }
-
-    @BeforeEach
-    void enable() {
-        setLevel(1);
-    }
-
-    private void setLevel(int level) {
-        store(FeatureLevels.FINALIZED, Map.of(List.of(Feature.DELEGATION_TOKENS.featureName()), List.of("" + level)));
     }
 
     private void store(EntryKind<?> kind, Map<List<String>, List<String>> rows) {
@@ -127,13 +114,6 @@ class TokenRulesTest {
         assertThat(expiry(renew(id, "alice", -1, NOW + 699))).isEqualTo(700);
         assertThat(renew(id, "alice", -1, NOW + 700).error()).isEqualTo(DELEGATION_TOKEN_EXPIRED);
         assertThat(expire(id, "alice", 5, NOW + 700).error()).isEqualTo(DELEGATION_TOKEN_EXPIRED);
-    }
-
-    @Test
-    void tokensNeedTheFeatureLevel() {
-        setLevel(0);
-        assertThat(add("alice", List.of(), NOW).error()).isEqualTo(UNSUPPORTED_VERSION);
-        assertThat(stored()).isEmpty();
     }
 
     @Test

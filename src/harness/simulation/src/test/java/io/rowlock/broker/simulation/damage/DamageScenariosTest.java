@@ -3,21 +3,18 @@ package io.rowlock.broker.simulation.damage;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rowlock.broker.cluster.feature.Feature;
-import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.simulation.SimNode;
+import io.rowlock.broker.simulation.SimWorld;
 import io.rowlock.log.file.LogFiles;
 import io.rowlock.protocol.message.DropDamagedRequest;
 import io.rowlock.protocol.message.DropDamagedResponse;
 import io.rowlock.protocol.message.ScrubResponse;
 import io.rowlock.testkit.tier.SafetyTier;
-import io.rowlock.testkit.wait.Wait;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 @SafetyTier
@@ -186,20 +183,13 @@ class DamageScenariosTest extends DamageScenarios {
         }
     }
 
-    private void disableTheFeature() {
-        Wait.result(world.store.updateEntries(entries -> {
-            entries.update(FeatureLevels.FINALIZED, Map.of(), Set.of(List.of(Feature.RECOVERY.featureName())));
-            return true;
-        }));
-        advance(1);
-    }
-
     @Test
     void aWrongEpochAloneNeedsNoCopy() throws IOException {
         fill(PLAIN);
-        disableTheFeature();
         for (SimNode node : cluster.nodes) {
             damage(node, DiskDamage.WRONG_EPOCH, 5);
+        }
+        for (SimNode node : cluster.nodes) {
             assertThat(read(node, 5)).isNull();
         }
         awaitRepairs();
@@ -209,7 +199,6 @@ class DamageScenariosTest extends DamageScenarios {
     @Test
     void aLeaderWithoutASuccessorHandsOverLater() throws IOException {
         fill(PLAIN);
-        disableTheFeature();
         SimNode damaged = cluster.node(leader().leader());
         List<SimNode> others =
                 cluster.nodes.stream().filter(node -> node.id != damaged.id).toList();
@@ -220,8 +209,8 @@ class DamageScenariosTest extends DamageScenarios {
         advance(20);
         others.forEach(SimNode::start);
         advance(4);
-        // Their registration has enabled it, and the repair must stay blocked.
-        disableTheFeature();
+        // They follow the leader, but it cannot connect to them, so the repair stays blocked.
+        others.forEach(node -> world.network.stopListening(node.machine(), SimWorld.PEER_PORT));
         advance(30);
         assertThat(problems()).anyMatch(each -> each.startsWith("damaged-replica"));
         assertThat(leader().leader()).isEqualTo(damaged.id);
@@ -266,7 +255,7 @@ class DamageScenariosTest extends DamageScenarios {
     @Test
     void aDropWaitsUntilItsLossCanBeStored() throws IOException {
         damageASingleReplica();
-        disableTheFeature();
+        world.conditions.setDown(true);
         assertThat(drop(one, 5, 5)).isTrue();
         advance(3);
 

@@ -2,8 +2,6 @@ package io.rowlock.broker.simulation.link;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rowlock.broker.cluster.feature.Feature;
-import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.cluster.link.CopyHistory;
 import io.rowlock.broker.cluster.link.LinkDefinition;
@@ -13,17 +11,13 @@ import io.rowlock.broker.cluster.store.ConfigResource;
 import io.rowlock.broker.security.acl.Acl;
 import io.rowlock.broker.security.acl.CopiedAcls;
 import io.rowlock.broker.simulation.SimNode;
-import io.rowlock.protocol.ApiKey;
-import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.acl.AclOperation;
 import io.rowlock.protocol.acl.PatternType;
 import io.rowlock.protocol.acl.Permission;
 import io.rowlock.protocol.acl.ResourceType;
 import io.rowlock.protocol.link.LinkOperation;
 import io.rowlock.protocol.link.LinkSettingNames;
-import io.rowlock.protocol.message.AlterLinkRequest;
 import io.rowlock.protocol.message.AlterLinkRequest.LinkSetting;
-import io.rowlock.protocol.message.AlterLinkResponse;
 import io.rowlock.protocol.message.DescribeLinksResponse.DescribedLink;
 import io.rowlock.protocol.message.DescribeLinksResponse.DescribedPartition;
 import io.rowlock.protocol.record.RecordBatch;
@@ -378,19 +372,6 @@ class LinkScenariosTest extends LinkScenario {
         advance(20);
 
         assertThat(image().topics()).extracting(TopicInfo::name).containsExactlyInAnyOrder(source.topic, "other");
-    }
-
-    @Test
-    void linksWaitForTheirFeatureLevel() {
-        start();
-        update(entries ->
-                entries.update(FeatureLevels.FINALIZED, Map.of(), Set.of(List.of(Feature.LINKS.featureName()))));
-        advance(1);
-
-        AlterLinkRequest request =
-                new AlterLinkRequest().setOperation(LinkOperation.CREATE.code()).setName("new");
-        assertThat(((AlterLinkResponse) call(ApiKey.ALTER_LINK, request)).errorCode())
-                .isEqualTo(ErrorCode.UNSUPPORTED_VERSION.code());
     }
 
     /** The backlog needs about a minute, and the first fetch has 10 s. */

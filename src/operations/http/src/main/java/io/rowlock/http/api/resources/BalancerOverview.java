@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 @Schema(name = "Balancer")
 record BalancerOverview(
         @Schema(
-                value = "It is upgrading until all nodes support it.",
+                value = "Only releases before 2.0 report upgrading.",
                 oneOf = {"on", "off", "upgrading"})
         String state,
 

@@ -2,7 +2,6 @@ package io.rowlock.http.api.resources;
 
 import io.rowlock.admin.Topics;
 import io.rowlock.broker.partition.metrics.TopicWriter;
-import io.rowlock.broker.partition.metrics.TopicWriters;
 import io.rowlock.broker.stats.NodeStats;
 import io.rowlock.broker.stats.TrafficHistory;
 import io.rowlock.http.api.request.Call;
@@ -95,15 +94,6 @@ public final class TrafficRoutes {
                 TopicWriter writer = new TopicWriter(rate.kind(), rate.clientId());
                 rates.merge(
                         writer.isClient() && !showsClients ? TopicWriter.OTHERS : writer, rate.records(), Double::sum);
-            }
-            // A node of release 1.1.0 reports only the total.
-            double total = reading.traffic().stream()
-                    .limit(TopicWriters.RATE_INTERVALS)
-                    .mapToDouble(TrafficRate::receivedRecords)
-                    .average()
-                    .orElse(0);
-            if (reading.writers().isEmpty() && total > 0) {
-                rates.merge(TopicWriter.OTHERS, total, Double::sum);
             }
         }
         return rates.entrySet().stream()

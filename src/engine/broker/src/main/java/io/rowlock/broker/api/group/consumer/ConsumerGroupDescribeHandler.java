@@ -38,11 +38,7 @@ record ConsumerGroupDescribeHandler(ConsumerGroupApis apis)
             Consumer<ConsumerGroupDescribeResponse> reply) {
         int operations =
                 request.includeAuthorizedOperations() ? AuthorizedOperations.GROUP : AuthorizedOperations.OMITTED;
-        new EpochGroupDescriber<>(
-                        apis.coordinator(),
-                        GroupType.CONSUMER,
-                        apis::checkEnabled,
-                        ConsumerGroupDescribeHandler::failure)
+        new EpochGroupDescriber<>(apis.coordinator(), GroupType.CONSUMER, ConsumerGroupDescribeHandler::failure)
                 .describeAll(
                         context,
                         request.groupIds(),

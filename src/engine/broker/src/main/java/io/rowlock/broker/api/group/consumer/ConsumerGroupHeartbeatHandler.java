@@ -69,10 +69,6 @@ record ConsumerGroupHeartbeatHandler(ConsumerGroupApis apis, TopicPatterns patte
     }
 
     private @Nullable GroupException check(ConsumerGroupHeartbeatRequest request, short version) {
-        GroupException disabled = apis.checkEnabled();
-        if (disabled != null) {
-            return disabled;
-        }
         String invalid = violation(request, version);
         if (invalid != null) {
             return new GroupException(ErrorCode.INVALID_REQUEST, invalid);

@@ -35,8 +35,7 @@ record AlterShareGroupOffsetsHandler(ShareOffsets offsets, Supplier<MetadataImag
             Consumer<AlterShareGroupOffsetsResponse> reply) {
         MetadataImage now = image.get();
         String groupId = request.groupId();
-        if (!ShareGroupApis.admitChange(
-                now, groupId, request.topics(), error -> reply.accept(response(groupId, error)))) {
+        if (!ShareGroupApis.admitChange(groupId, request.topics(), error -> reply.accept(response(groupId, error)))) {
             return;
         }
         Map<SharePartitionKey, Long> startOffsets = new LinkedHashMap<>();

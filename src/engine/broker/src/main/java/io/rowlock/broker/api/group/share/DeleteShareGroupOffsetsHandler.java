@@ -32,8 +32,7 @@ record DeleteShareGroupOffsetsHandler(ShareOffsets offsets, Supplier<MetadataIma
             Consumer<DeleteShareGroupOffsetsResponse> reply) {
         MetadataImage now = image.get();
         String groupId = request.groupId();
-        if (!ShareGroupApis.admitChange(
-                now, groupId, request.topics(), error -> reply.accept(response(groupId, error)))) {
+        if (!ShareGroupApis.admitChange(groupId, request.topics(), error -> reply.accept(response(groupId, error)))) {
             return;
         }
         List<String> names = request.topics().stream()

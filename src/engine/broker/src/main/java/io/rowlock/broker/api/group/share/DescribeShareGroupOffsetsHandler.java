@@ -3,6 +3,7 @@ package io.rowlock.broker.api.group.share;
 import io.rowlock.broker.api.ApiHandler;
 import io.rowlock.broker.api.FanOut;
 import io.rowlock.broker.api.RequestContext;
+import io.rowlock.broker.api.group.GroupRequestStrings;
 import io.rowlock.broker.api.group.ResponseSizeBudget;
 import io.rowlock.broker.api.group.share.EndOffsets.EndOffset;
 import io.rowlock.broker.cluster.image.MetadataImage;
@@ -74,7 +75,7 @@ final class DescribeShareGroupOffsetsHandler
             DescribeShareGroupOffsetsRequestGroup group,
             ResponseSizeBudget budget,
             Consumer<DescribeShareGroupOffsetsResponseGroup> callback) {
-        ErrorCode rejection = ShareGroupApis.check(image.get(), group.groupId());
+        ErrorCode rejection = GroupRequestStrings.check(group.groupId());
         if (rejection != ErrorCode.NONE) {
             callback.accept(failure(group.groupId(), rejection));
             return;

@@ -5,12 +5,9 @@ import io.rowlock.broker.api.ListenerKind;
 import io.rowlock.broker.api.audit.ChangeAudit;
 import io.rowlock.broker.api.authorization.ShareGroupAuthorization;
 import io.rowlock.broker.api.group.GroupRequestStrings;
-import io.rowlock.broker.cluster.feature.Feature;
-import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.group.GroupCoordinator;
 import io.rowlock.broker.group.ShareOffsets;
-import io.rowlock.broker.group.model.GroupException;
 import io.rowlock.broker.peer.PeerRequests;
 import io.rowlock.protocol.ApiKey;
 import io.rowlock.protocol.ErrorCode;
@@ -26,9 +23,6 @@ import org.jspecify.annotations.Nullable;
 /** Registers the APIs that a share group's coordinator serves. */
 public final class ShareGroupApis {
 
-    private static final String DISABLED = "Share groups need the feature " + Feature.SHARE_GROUPS.featureName()
-            + ". Upgrade all nodes, then raise it.";
-
     private ShareGroupApis() {}
 
     public static void register(
@@ -42,7 +36,7 @@ public final class ShareGroupApis {
         apis.serve(
                 ApiKey.SHARE_GROUP_HEARTBEAT,
                 ShareGroupAuthorization.heartbeat(),
-                new ShareGroupHeartbeatHandler(coordinator, image),
+                new ShareGroupHeartbeatHandler(coordinator),
                 clients);
         apis.serve(
                 ApiKey.SHARE_GROUP_DESCRIBE,
@@ -66,24 +60,12 @@ public final class ShareGroupApis {
                 clients);
     }
 
-    /** Returns the rejection for all requests while share groups are off, or null. */
-    static @Nullable GroupException checkEnabled(MetadataImage image) {
-        return FeatureLevels.finalizedIn(image).isEnabled(Feature.SHARE_GROUPS)
-                ? null
-                : new GroupException(ErrorCode.UNSUPPORTED_VERSION, DISABLED);
-    }
-
-    /** Returns UNSUPPORTED_VERSION while share groups are off, INVALID_GROUP_ID, or NONE. */
-    static ErrorCode check(MetadataImage image, String groupId) {
-        return checkEnabled(image) == null ? GroupRequestStrings.check(groupId) : ErrorCode.UNSUPPORTED_VERSION;
-    }
-
     /**
      * Returns whether a request may go on to change the group's offsets. Otherwise {@code respond} has received the result. A request
      * without topics succeeds with no effect, because authorization may have removed them all.
      */
-    static boolean admitChange(MetadataImage image, String groupId, List<?> topics, Consumer<ErrorCode> respond) {
-        ErrorCode error = check(image, groupId);
+    static boolean admitChange(String groupId, List<?> topics, Consumer<ErrorCode> respond) {
+        ErrorCode error = GroupRequestStrings.check(groupId);
         if (error == ErrorCode.NONE && !topics.isEmpty()) {
             return true;
         }
@@ -95,7 +77,6 @@ public final class ShareGroupApis {
     static @Nullable String message(ErrorCode error, String groupId) {
         return switch (error) {
             case NONE -> null;
-            case UNSUPPORTED_VERSION -> DISABLED;
             case GROUP_ID_NOT_FOUND -> "Group " + groupId + " does not exist, or is not a share group.";
             default -> error.defaultMessage();
         };

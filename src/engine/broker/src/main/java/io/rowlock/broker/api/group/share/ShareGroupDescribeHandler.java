@@ -46,11 +46,7 @@ final class ShareGroupDescribeHandler implements ApiHandler<ShareGroupDescribeRe
         MetadataImage now = image.get();
         int operations =
                 request.includeAuthorizedOperations() ? AuthorizedOperations.GROUP : AuthorizedOperations.OMITTED;
-        new EpochGroupDescriber<>(
-                        coordinator,
-                        GroupType.SHARE,
-                        () -> ShareGroupApis.checkEnabled(now),
-                        ShareGroupDescribeHandler::failure)
+        new EpochGroupDescriber<>(coordinator, GroupType.SHARE, ShareGroupDescribeHandler::failure)
                 .describeAll(
                         context,
                         request.groupIds(),

@@ -4,7 +4,6 @@ import io.rowlock.broker.api.ApiHandler;
 import io.rowlock.broker.api.RequestContext;
 import io.rowlock.broker.api.group.ConnectedMembers;
 import io.rowlock.broker.api.group.GroupRequestStrings;
-import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.coordinator.store.group.AssignedPartition;
 import io.rowlock.broker.coordinator.store.group.MemberSubscription;
 import io.rowlock.broker.group.GroupCoordinator;
@@ -20,7 +19,6 @@ import io.rowlock.protocol.message.ShareGroupHeartbeatResponse.TopicPartitions;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** ShareGroupHeartbeat, version 1: a member joins, renews its session and receives its assignment, or leaves. */
@@ -30,20 +28,18 @@ final class ShareGroupHeartbeatHandler implements ApiHandler<ShareGroupHeartbeat
     private static final int MAX_MEMBER_ID_LENGTH = 36;
 
     private final GroupCoordinator coordinator;
-    private final Supplier<MetadataImage> image;
 
-    ShareGroupHeartbeatHandler(GroupCoordinator coordinator, Supplier<MetadataImage> image) {
+    ShareGroupHeartbeatHandler(GroupCoordinator coordinator) {
         this.coordinator = coordinator;
-        this.image = image;
     }
 
     @Override
     public void handle(
             RequestContext context, ShareGroupHeartbeatRequest request, Consumer<ShareGroupHeartbeatResponse> reply) {
         String groupId = request.groupId();
-        ErrorCode rejection = ShareGroupApis.check(image.get(), groupId);
+        ErrorCode rejection = GroupRequestStrings.check(groupId);
         String problem = problem(request);
-        if (problem != null && rejection != ErrorCode.UNSUPPORTED_VERSION) {
+        if (problem != null) {
             reply.accept(failure(ErrorCode.INVALID_REQUEST, problem));
             return;
         }

@@ -37,11 +37,7 @@ final class StreamsGroupDescribeHandler
     @Override
     public void handle(
             RequestContext context, StreamsGroupDescribeRequest request, Consumer<StreamsGroupDescribeResponse> reply) {
-        new EpochGroupDescriber<>(
-                        coordinator,
-                        GroupType.STREAMS,
-                        () -> StreamsGroupApis.checkEnabled(image.get()),
-                        StreamsGroupDescribeHandler::failure)
+        new EpochGroupDescriber<>(coordinator, GroupType.STREAMS, StreamsGroupDescribeHandler::failure)
                 .describeAll(
                         context,
                         request.groupIds(),

@@ -2,7 +2,6 @@ package io.rowlock.broker.api.group.streams;
 
 import io.rowlock.broker.api.ApiHandler;
 import io.rowlock.broker.api.RequestContext;
-import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.group.GroupCoordinator;
 import io.rowlock.broker.group.epoch.EpochMember;
 import io.rowlock.broker.group.model.GroupEvent;
@@ -15,7 +14,6 @@ import io.rowlock.protocol.message.StreamsGroupHeartbeatRequest;
 import io.rowlock.protocol.message.StreamsGroupHeartbeatResponse;
 import java.util.Objects;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** StreamsGroupHeartbeat, versions 0 and 1: a member joins, renews its session and receives its tasks, or leaves. */
@@ -24,13 +22,10 @@ final class StreamsGroupHeartbeatHandler
 
     private final GroupCoordinator coordinator;
     private final InternalTopicCreator topics;
-    private final Supplier<MetadataImage> image;
 
-    StreamsGroupHeartbeatHandler(
-            GroupCoordinator coordinator, InternalTopicCreator topics, Supplier<MetadataImage> image) {
+    StreamsGroupHeartbeatHandler(GroupCoordinator coordinator, InternalTopicCreator topics) {
         this.coordinator = coordinator;
         this.topics = topics;
-        this.image = image;
     }
 
     @Override
@@ -40,11 +35,6 @@ final class StreamsGroupHeartbeatHandler
             Consumer<StreamsGroupHeartbeatResponse> reply) {
         Consumer<GroupException> reject =
                 rejection -> reply.accept(Result.failure(rejection).response());
-        GroupException disabled = StreamsGroupApis.checkEnabled(image.get());
-        if (disabled != null) {
-            reject.accept(disabled);
-            return;
-        }
         StreamsHeartbeat heartbeat;
         try {
             heartbeat = HeartbeatValidator.validate(context, request);
