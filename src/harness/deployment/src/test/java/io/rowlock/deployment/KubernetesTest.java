@@ -329,7 +329,7 @@ class KubernetesTest {
         Map<String, String> environment = PodEnvironment.of(manifests, 0, "zone-a", secrets(postgres));
         Files.writeString(home.resolve("password"), postgres.access().password());
         if (environment.containsKey("ROWLOCK_DATABASE_PASSWORD_FILE")) {
-            environment.put("QUARKUS_DATASOURCE_PASSWORD", "outdated");
+            environment.replace("QUARKUS_DATASOURCE_PASSWORD", "outdated");
         }
         Manifests.container(manifests.nodes()).getVolumeMounts().stream()
                 .filter(mount -> mount.getName().matches(".*tls|postgresql-login"))
