@@ -10,7 +10,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.agroal.api.AgroalDataSource;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
-import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.security.NodeSecurity;
 import io.rowlock.broker.cluster.store.AddPartitionsResult;
@@ -281,12 +280,6 @@ class ClusterPositionsTest extends ConsumeContract {
     void anUnknownPartitionIsRejected() {
         assertThatThrownBy(() -> query("SELECT rowlock.consume('g', 't', 2, 0)"))
                 .hasMessageStartingWith("42704");
-    }
-
-    @Test
-    void allNodesMustSupportPositions() {
-        query("DELETE FROM rowlock.entry WHERE kind = '" + FeatureLevels.FINALIZED.name() + "'");
-        assertThatThrownBy(() -> consume("0")).hasMessageContaining("rowlock.outbox.version=1");
     }
 
     @Test

@@ -183,10 +183,6 @@ DECLARE
     next_offset bigint;
 BEGIN
     PERFORM rowlock.position_check_key("group", topic, partition);
-    IF NOT EXISTS (SELECT FROM rowlock.entry WHERE kind = 'feature' AND key = '{rowlock.outbox.version}') THEN
-        RAISE EXCEPTION 'rowlock.consume needs the feature level rowlock.outbox.version=1'
-            USING ERRCODE = 'object_not_in_prerequisite_state', HINT = 'Upgrade all nodes, and see rowlock.v_node_features.';
-    END IF;
     IF NOT (rowlock.session_may_read('GROUP', "group") AND rowlock.session_may_read('TOPIC', topic)) THEN
         RAISE EXCEPTION 'User:% needs the operation Read on group "%" and on topic "%"', session_user, "group", topic
             USING ERRCODE = 'insufficient_privilege';

@@ -43,7 +43,6 @@ public final class DoctorAssembly implements FeatureAssembly {
         this.node = node;
         this.lease = lease;
         this.stats = new NodeStats(
-                node.id(),
                 node::image,
                 node.settings(),
                 node.peers(),

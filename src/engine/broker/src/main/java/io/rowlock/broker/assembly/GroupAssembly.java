@@ -20,7 +20,6 @@ import io.rowlock.broker.api.group.consumer.ConsumerGroupApis;
 import io.rowlock.broker.api.group.streams.StreamsGroupApis;
 import io.rowlock.broker.api.topics.CreateTopicsHandler;
 import io.rowlock.broker.cluster.demotion.Demotion;
-import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.membership.Membership;
 import io.rowlock.broker.coordinator.slot.MetadataCoordinatorCluster;
@@ -100,8 +99,7 @@ public final class GroupAssembly implements FeatureAssembly {
             if (!delta.nodes().isEmpty()
                     || !previous.entries()
                             .get(Demotion.STORED)
-                            .equals(next.entries().get(Demotion.STORED))
-                    || !FeatureLevels.finalizedIn(previous).equals(FeatureLevels.finalizedIn(next))) {
+                            .equals(next.entries().get(Demotion.STORED))) {
                 groups.onNodesChanged();
             }
             if (SubscribedTopics.haveChanged(previous, delta)) {

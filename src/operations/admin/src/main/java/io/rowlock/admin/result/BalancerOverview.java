@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 @Schema(name = "Balancer")
 public record BalancerOverview(
         @Schema(
-                value = "It is upgrading until all nodes support it.",
+                value = "Only releases before 2.0 report upgrading.",
                 oneOf = {"on", "off", "upgrading"})
         String state,
 
