@@ -165,7 +165,7 @@ BEGIN
     END IF;
     SET LOCAL synchronous_commit = off;
     RETURN QUERY UPDATE rowlock.inbox_record SET due = clock_timestamp() + interval '10 s', is_reserved = true, is_abandoned = false,
-        -- At a higher level, the caller is a library of release 1.1.0, which lets the reservation expire after each conflict.
+        -- At a higher level, the caller may let the reservation expire after a conflict, which is no crash.
         reserved_on = CASE WHEN current_setting('transaction_isolation') = 'read committed' THEN pg_postmaster_start_time() END
     WHERE id = head.id RETURNING *;
 END
