@@ -23,12 +23,21 @@
     <module>src/engine/log</module>
     <module>src/engine/metadata</module>
     <module>src/engine/replica</module>
-    <module>src/engine/coordinator</module>
+    <module>src/engine/core</module>
+    <module>src/engine/topic</module>
     <module>src/engine/security</module>
+    <module>src/engine/coordinator</module>
     <module>src/engine/backup</module>
     <module>src/engine/balancer</module>
     <module>src/engine/outbox</module>
     <module>src/engine/link</module>
+    <module>src/engine/repair</module>
+    <module>src/engine/demotion</module>
+    <module>src/engine/telemetry</module>
+    <module>src/engine/lag</module>
+    <module>src/engine/erasure</module>
+    <module>src/engine/offsets-topic</module>
+    <module>src/engine/doctor</module>
     <module>src/engine/broker</module>
     <module>src/database/sql</module>
     <module>src/schemas/schema</module>
@@ -260,6 +269,51 @@
       <dependency>
         <groupId>io.rowlock</groupId>
         <artifactId>rowlock-balancer</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.rowlock</groupId>
+        <artifactId>rowlock-core</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.rowlock</groupId>
+        <artifactId>rowlock-topic</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.rowlock</groupId>
+        <artifactId>rowlock-repair</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.rowlock</groupId>
+        <artifactId>rowlock-demotion</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.rowlock</groupId>
+        <artifactId>rowlock-telemetry</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.rowlock</groupId>
+        <artifactId>rowlock-lag</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.rowlock</groupId>
+        <artifactId>rowlock-erasure</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.rowlock</groupId>
+        <artifactId>rowlock-offsets-topic</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.rowlock</groupId>
+        <artifactId>rowlock-doctor</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -17,7 +17,7 @@
   <dependencies>
     <dependency>
       <groupId>io.rowlock</groupId>
-      <artifactId>rowlock-replica</artifactId>
+      <artifactId>rowlock-topic</artifactId>
     </dependency>
   </dependencies>
 

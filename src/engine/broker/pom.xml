@@ -12,7 +12,7 @@
 
   <artifactId>rowlock-broker</artifactId>
   <name>Rowlock :: broker</name>
-  <description>The engine: Kafka's wire protocol and APIs, and the assembly of all parts</description>
+  <description>The engine: the listeners, the APIs of records and of the cluster, and the list of features</description>
 
   <properties>
     <test.forks>${simulation.forks}</test.forks>
@@ -22,23 +22,35 @@
   <dependencies>
     <dependency>
       <groupId>io.rowlock</groupId>
-      <artifactId>rowlock-backup</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.rowlock</groupId>
       <artifactId>rowlock-balancer</artifactId>
     </dependency>
     <dependency>
       <groupId>io.rowlock</groupId>
-      <artifactId>rowlock-outbox</artifactId>
+      <artifactId>rowlock-demotion</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.rowlock</groupId>
+      <artifactId>rowlock-doctor</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.rowlock</groupId>
+      <artifactId>rowlock-erasure</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.rowlock</groupId>
+      <artifactId>rowlock-lag</artifactId>
     </dependency>
     <dependency>
       <groupId>io.rowlock</groupId>
       <artifactId>rowlock-link</artifactId>
     </dependency>
     <dependency>
-      <groupId>com.google.protobuf</groupId>
-      <artifactId>protobuf-java</artifactId>
+      <groupId>io.rowlock</groupId>
+      <artifactId>rowlock-offsets-topic</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.rowlock</groupId>
+      <artifactId>rowlock-repair</artifactId>
     </dependency>
     <dependency>
       <groupId>org.bitbucket.b_c</groupId>

@@ -21,11 +21,7 @@
   <dependencies>
     <dependency>
       <groupId>io.rowlock</groupId>
-      <artifactId>rowlock-replica</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.rowlock</groupId>
-      <artifactId>rowlock-regex</artifactId>
+      <artifactId>rowlock-topic</artifactId>
     </dependency>
   </dependencies>
 

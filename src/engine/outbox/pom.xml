@@ -17,11 +17,7 @@
   <dependencies>
     <dependency>
       <groupId>io.rowlock</groupId>
-      <artifactId>rowlock-replica</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.rowlock</groupId>
-      <artifactId>rowlock-security</artifactId>
+      <artifactId>rowlock-topic</artifactId>
     </dependency>
   </dependencies>
 

@@ -12,16 +12,12 @@
 
   <artifactId>rowlock-security</artifactId>
   <name>Rowlock :: security</name>
-  <description>Logins, ACLs, quotas and delegation tokens</description>
+  <description>Logins, delegation tokens, and the APIs of users, ACLs and quotas</description>
 
   <dependencies>
     <dependency>
       <groupId>io.rowlock</groupId>
-      <artifactId>rowlock-metadata</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.rowlock</groupId>
-      <artifactId>rowlock-net</artifactId>
+      <artifactId>rowlock-core</artifactId>
     </dependency>
     <!-- Only OAUTHBEARER needs it. The node includes it; the embedded broker does not. -->
     <dependency>

@@ -1,8 +1,12 @@
 package io.rowlock.node;
 
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
-import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.mapping;
+import static java.util.stream.Collectors.toSet;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaAccess;
@@ -18,6 +22,8 @@ import io.rowlock.broker.coordinator.store.slot.CoordinatorSlots;
 import io.rowlock.broker.coordinator.store.slot.StoredText;
 import io.rowlock.net.VertxInternals;
 import io.rowlock.testkit.project.PackageCycles;
+import java.util.Map;
+import java.util.Set;
 
 /** The architecture rules, checked on every class that runs in a node. */
 @AnalyzeClasses(packages = "io.rowlock", importOptions = ArchitectureTest.ProductionClasses.class)
@@ -119,59 +125,30 @@ class ArchitectureTest {
             .accessTargetWhere(touchesTheMachine())
             .because("a simulation is deterministic only if all waiting and randomness go through ports");
 
+    /** The compiler then enforces the directions between features, and a logger's name selects one module. */
     @ArchTest
-    static final ArchRule theBrokersPackagesAreLayered = layeredArchitecture()
-            .consideringOnlyDependenciesInAnyPackage("io.rowlock.broker..")
-            .withOptionalLayers(true)
-            .layer("wire")
-            .definedBy("io.rowlock.broker.wire..", "io.rowlock.broker.gateway..")
-            .layer("api")
-            .definedBy(
-                    "io.rowlock.broker.api..",
-                    "io.rowlock.broker.outbox..",
-                    "io.rowlock.broker.offsetstopic..",
-                    "io.rowlock.broker.link..",
-                    "io.rowlock.broker.backup..",
-                    "io.rowlock.broker.balancer..",
-                    "io.rowlock.broker.demotion..",
-                    "io.rowlock.broker.doctor..",
-                    "io.rowlock.broker.lag..",
-                    "io.rowlock.broker.erasure..")
-            .layer("coordination")
-            .definedBy(
-                    "io.rowlock.broker.replication..",
-                    "io.rowlock.broker.repair..",
-                    "io.rowlock.broker.coordinator..",
-                    "io.rowlock.broker.group..",
-                    "io.rowlock.broker.transaction..",
-                    "io.rowlock.broker.share..",
-                    "io.rowlock.broker.peer..",
-                    "io.rowlock.broker.stats..",
-                    "io.rowlock.broker.telemetry..",
-                    "io.rowlock.broker.security..")
-            .layer("partition")
-            .definedBy("io.rowlock.broker.partition..")
-            .layer("cluster")
-            .definedBy("io.rowlock.broker.cluster..", "io.rowlock.broker.alert..", "io.rowlock.broker.consumer..")
-            .layer("assembly")
-            .definedBy("io.rowlock.broker", "io.rowlock.broker.assembly")
-            .whereLayer("assembly")
-            .mayNotBeAccessedByAnyLayer()
-            .whereLayer("wire")
-            .mayOnlyBeAccessedByLayers("assembly")
-            .whereLayer("api")
-            .mayOnlyBeAccessedByLayers("wire", "assembly")
-            .whereLayer("coordination")
-            .mayOnlyBeAccessedByLayers("api", "wire", "assembly")
-            .whereLayer("partition")
-            .mayOnlyBeAccessedByLayers("coordination", "api", "wire", "assembly");
+    static void eachPackageOfTheEngineBelongsToOneModule(JavaClasses classes) {
+        Map<String, Set<String>> modules = classes.stream()
+                .filter(type -> type.getPackageName().startsWith("io.rowlock.broker."))
+                .collect(groupingBy(
+                        type -> type.getPackageName().split("\\.")[3], mapping(ArchitectureTest::moduleOf, toSet())));
+        assertThat(modules)
+                .isNotEmpty()
+                .allSatisfy((name, owners) -> assertThat(owners).as(name).hasSize(1));
+    }
+
+    private static String moduleOf(JavaClass type) {
+        String location = type.getSource().orElseThrow().getUri().toString();
+        return location.substring(0, location.lastIndexOf("io/rowlock/broker/"));
+    }
 
     @ArchTest
     static final ArchRule groupsTransactionsAndSharePartitionsArePeers = slices().matching(
                     "io.rowlock.broker.(group|transaction|share)..")
             .should()
             .notDependOnEachOther()
-            .because("what they share belongs in io.rowlock.broker.coordinator");
+            .ignoreDependency(resideInAPackage("io.rowlock.broker.*.api.."), DescribedPredicate.alwaysTrue())
+            .because("only their APIs connect them, and what they share belongs in io.rowlock.broker.coordinator");
 
     @ArchTest
     static void siblingPackagesHaveNoCycles(JavaClasses classes) {

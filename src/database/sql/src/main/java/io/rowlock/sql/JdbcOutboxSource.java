@@ -1,5 +1,6 @@
 package io.rowlock.sql;
 
+import io.rowlock.broker.access.Principal;
 import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.consumer.ConsumerProgress;
@@ -12,7 +13,6 @@ import io.rowlock.broker.outbox.source.ParkedStore;
 import io.rowlock.broker.outbox.source.SinkStore;
 import io.rowlock.broker.outbox.source.StoredBatch;
 import io.rowlock.broker.outbox.source.TopicConsumers;
-import io.rowlock.broker.security.Principal;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;

@@ -1,12 +1,12 @@
 package io.rowlock.sql;
 
+import io.rowlock.broker.access.Principal;
 import io.rowlock.broker.outbox.source.InboxStatus;
 import io.rowlock.broker.outbox.source.Sink;
 import io.rowlock.broker.outbox.source.Sink.Position;
 import io.rowlock.broker.outbox.source.SinkChanges;
 import io.rowlock.broker.outbox.source.SinkRecord;
 import io.rowlock.broker.outbox.source.SinkStore;
-import io.rowlock.broker.security.Principal;
 import java.sql.Array;
 import java.sql.Connection;
 import java.sql.ResultSet;

@@ -1,9 +1,9 @@
 package io.rowlock.sql;
 
+import io.rowlock.broker.access.Principal;
 import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.outbox.source.OutboxRow;
 import io.rowlock.broker.outbox.source.ParkReason;
-import io.rowlock.broker.security.Principal;
 import java.sql.Array;
 import java.sql.ResultSet;
 import java.sql.SQLException;

@@ -1,7 +1,7 @@
 package io.rowlock.sql;
 
+import io.rowlock.broker.access.Principal;
 import io.rowlock.broker.outbox.source.OutboxSource;
-import io.rowlock.broker.security.Principal;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Map;

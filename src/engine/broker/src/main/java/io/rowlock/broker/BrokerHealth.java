@@ -1,8 +1,8 @@
 package io.rowlock.broker;
 
-import io.rowlock.broker.assembly.ListenerAddress;
 import io.rowlock.broker.cluster.membership.IsrReadiness;
 import io.rowlock.broker.replication.PeerReachability;
+import io.rowlock.broker.wire.ListenerAddress;
 import io.rowlock.net.peer.PeerConnection;
 import io.rowlock.net.peer.PeerNetwork;
 import io.rowlock.net.tls.TlsProbe;

@@ -1,11 +1,8 @@
 package io.rowlock.broker;
 
-import io.rowlock.broker.assembly.BrokerConfig;
 import io.rowlock.broker.assembly.BrokerLease;
 import io.rowlock.broker.assembly.BrokerPorts;
-import io.rowlock.broker.assembly.BrokerStores;
 import io.rowlock.broker.assembly.BrokerThreads;
-import io.rowlock.broker.assembly.ListenerAddress;
 import io.rowlock.broker.cluster.MetadataCache;
 import io.rowlock.broker.cluster.membership.IsrReadiness;
 import io.rowlock.broker.cluster.membership.Membership;
@@ -19,6 +16,7 @@ import io.rowlock.broker.replication.PeerReachability;
 import io.rowlock.broker.security.tls.RegisteredProtocolNetwork;
 import io.rowlock.broker.stats.NodeStats;
 import io.rowlock.broker.wire.KafkaListener;
+import io.rowlock.broker.wire.ListenerAddress;
 import io.rowlock.broker.wire.RequestTrace;
 import io.rowlock.log.directory.LogDirectory;
 import io.rowlock.log.journal.Journal;

@@ -14,7 +14,7 @@ import static io.rowlock.protocol.acl.ResourceType.TOPIC;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import io.rowlock.broker.security.AuditLog;
+import io.rowlock.broker.access.AuditLog;
 import io.rowlock.protocol.ApiKey;
 import io.rowlock.protocol.ApiMessage;
 import io.rowlock.protocol.ErrorCode;

@@ -1,12 +1,9 @@
 package io.rowlock.broker;
 
-import io.rowlock.broker.api.configs.MapLogLevels;
-import io.rowlock.broker.assembly.BrokerConfig;
+import io.rowlock.broker.api.MapLogLevels;
 import io.rowlock.broker.assembly.BrokerLease;
 import io.rowlock.broker.assembly.BrokerPorts;
-import io.rowlock.broker.assembly.BrokerStores;
 import io.rowlock.broker.assembly.BrokerThreads;
-import io.rowlock.broker.assembly.ListenerAddress;
 import io.rowlock.broker.backup.spi.BackupConfig;
 import io.rowlock.broker.cluster.MetadataCache;
 import io.rowlock.broker.cluster.image.Endpoint;
@@ -25,6 +22,7 @@ import io.rowlock.broker.partition.storage.Durability;
 import io.rowlock.broker.security.ListenerSecurity;
 import io.rowlock.broker.stats.NodeStats;
 import io.rowlock.broker.wire.KafkaListener;
+import io.rowlock.broker.wire.ListenerAddress;
 import io.rowlock.log.LogEnvironment;
 import io.rowlock.log.directory.LogDirectory;
 import io.rowlock.net.BoundedLog;

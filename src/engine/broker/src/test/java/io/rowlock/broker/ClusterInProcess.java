@@ -1,5 +1,7 @@
 package io.rowlock.broker;
 
+import io.rowlock.broker.access.acl.Acl;
+import io.rowlock.broker.access.acl.AclRules;
 import io.rowlock.broker.backup.spi.BackupConfig;
 import io.rowlock.broker.cluster.image.PartitionInfo;
 import io.rowlock.broker.cluster.image.TopicInfo;
@@ -8,8 +10,6 @@ import io.rowlock.broker.cluster.security.AuthorizationMode;
 import io.rowlock.broker.cluster.store.NewTopic;
 import io.rowlock.broker.coordinator.memory.InMemoryCoordinatorStore;
 import io.rowlock.broker.partition.storage.Durability;
-import io.rowlock.broker.security.acl.Acl;
-import io.rowlock.broker.security.acl.AclRules;
 import io.rowlock.broker.security.sasl.InitialUser;
 import io.rowlock.ports.SystemClock;
 import io.rowlock.ports.SystemRandom;

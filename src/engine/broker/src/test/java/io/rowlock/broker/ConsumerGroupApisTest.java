@@ -3,7 +3,7 @@ package io.rowlock.broker;
 import static io.rowlock.broker.SecuredBroker.allow;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rowlock.broker.security.acl.Acl;
+import io.rowlock.broker.access.acl.Acl;
 import io.rowlock.protocol.ApiKey;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.acl.AclOperation;

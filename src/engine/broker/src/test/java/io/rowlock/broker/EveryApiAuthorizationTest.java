@@ -2,7 +2,7 @@ package io.rowlock.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rowlock.broker.security.acl.Acl;
+import io.rowlock.broker.access.acl.Acl;
 import io.rowlock.broker.share.records.Acknowledgement;
 import io.rowlock.protocol.ApiKey;
 import io.rowlock.protocol.ApiMessage;

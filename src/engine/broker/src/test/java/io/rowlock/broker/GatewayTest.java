@@ -11,6 +11,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.netty.buffer.ByteBuf;
+import io.rowlock.broker.access.AuditLog;
+import io.rowlock.broker.access.Principal;
 import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.gateway.Caller;
 import io.rowlock.broker.gateway.CallerLogins;
@@ -18,8 +20,6 @@ import io.rowlock.broker.gateway.LoginFailedException;
 import io.rowlock.broker.gateway.NodeUnavailableException;
 import io.rowlock.broker.gateway.RequestGateway;
 import io.rowlock.broker.partition.storage.Durability;
-import io.rowlock.broker.security.AuditLog;
-import io.rowlock.broker.security.Principal;
 import io.rowlock.broker.wire.GatewayService;
 import io.rowlock.protocol.ApiMessage;
 import io.rowlock.protocol.BufferRecords;

@@ -10,8 +10,8 @@ import static io.rowlock.protocol.acl.AclOperation.IDEMPOTENT_WRITE;
 import static io.rowlock.protocol.acl.AclOperation.READ;
 import static io.rowlock.protocol.acl.AclOperation.WRITE;
 
+import io.rowlock.broker.access.acl.Acl;
 import io.rowlock.broker.group.streams.StreamsRequests;
-import io.rowlock.broker.security.acl.Acl;
 import io.rowlock.protocol.ApiKey;
 import io.rowlock.protocol.ApiMessage;
 import io.rowlock.protocol.acl.AclOperation;

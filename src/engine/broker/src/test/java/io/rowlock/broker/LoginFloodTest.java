@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.handler.ssl.ClientAuth;
+import io.rowlock.broker.access.AuditLog;
 import io.rowlock.broker.cluster.memory.InMemoryMetadataStore;
-import io.rowlock.broker.security.AuditLog;
 import io.rowlock.broker.security.ListenerSecurity;
 import io.rowlock.broker.security.SaslMechanism;
 import io.rowlock.broker.security.SecurityProtocol;

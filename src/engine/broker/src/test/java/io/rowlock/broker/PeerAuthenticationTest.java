@@ -6,6 +6,7 @@ import static io.rowlock.broker.PeerLogins.send;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.rowlock.broker.access.AuditLog;
 import io.rowlock.broker.cluster.image.Endpoint;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.memory.InMemoryMetadataStore;
@@ -14,7 +15,6 @@ import io.rowlock.broker.cluster.security.ClusterSecrets;
 import io.rowlock.broker.cluster.store.NodeRegistration;
 import io.rowlock.broker.cluster.store.RegistrationResult.Registered;
 import io.rowlock.broker.partition.storage.Durability;
-import io.rowlock.broker.security.AuditLog;
 import io.rowlock.broker.security.peer.AuthenticatedNetwork;
 import io.rowlock.broker.security.peer.PeerAuthenticator;
 import io.rowlock.broker.wire.RawClient;

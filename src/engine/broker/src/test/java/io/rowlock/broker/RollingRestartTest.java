@@ -2,11 +2,8 @@ package io.rowlock.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rowlock.broker.api.configs.MapLogLevels;
-import io.rowlock.broker.assembly.BrokerConfig;
+import io.rowlock.broker.api.MapLogLevels;
 import io.rowlock.broker.assembly.BrokerPorts;
-import io.rowlock.broker.assembly.BrokerStores;
-import io.rowlock.broker.assembly.ListenerAddress;
 import io.rowlock.broker.cluster.MetadataCache;
 import io.rowlock.broker.cluster.image.Endpoint;
 import io.rowlock.broker.cluster.image.MetadataImage;
@@ -22,6 +19,7 @@ import io.rowlock.broker.cluster.store.NodeRegistration;
 import io.rowlock.broker.config.BrokerSettings;
 import io.rowlock.broker.coordinator.memory.InMemoryCoordinatorStore;
 import io.rowlock.broker.partition.storage.Durability;
+import io.rowlock.broker.wire.ListenerAddress;
 import io.rowlock.log.LogEnvironment;
 import io.rowlock.log.directory.LogDirectory;
 import io.rowlock.ports.RealDisk;

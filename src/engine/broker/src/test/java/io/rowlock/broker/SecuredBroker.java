@@ -2,12 +2,12 @@ package io.rowlock.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rowlock.broker.access.acl.Acl;
+import io.rowlock.broker.access.acl.AclFilter;
+import io.rowlock.broker.access.acl.AclRules;
 import io.rowlock.broker.cluster.memory.InMemoryMetadataStore;
 import io.rowlock.broker.cluster.security.AuthorizationMode;
 import io.rowlock.broker.partition.storage.Durability;
-import io.rowlock.broker.security.acl.Acl;
-import io.rowlock.broker.security.acl.AclFilter;
-import io.rowlock.broker.security.acl.AclRules;
 import io.rowlock.ports.SystemClock;
 import io.rowlock.ports.SystemRandom;
 import io.rowlock.protocol.acl.AclOperation;

@@ -1,10 +1,9 @@
 package io.rowlock.embedded;
 
+import io.rowlock.broker.BrokerConfig;
+import io.rowlock.broker.BrokerStores;
 import io.rowlock.broker.RunningBroker;
-import io.rowlock.broker.assembly.BrokerConfig;
 import io.rowlock.broker.assembly.BrokerPorts;
-import io.rowlock.broker.assembly.BrokerStores;
-import io.rowlock.broker.assembly.ListenerAddress;
 import io.rowlock.broker.cluster.MetadataAccess;
 import io.rowlock.broker.cluster.MetadataCache;
 import io.rowlock.broker.cluster.image.Endpoint;
@@ -17,6 +16,7 @@ import io.rowlock.broker.config.BrokerSettings;
 import io.rowlock.broker.partition.storage.Durability;
 import io.rowlock.broker.security.ListenerSecurity;
 import io.rowlock.broker.security.SecurityProtocol;
+import io.rowlock.broker.wire.ListenerAddress;
 import io.rowlock.log.directory.LogDirectory;
 import io.rowlock.net.peer.PeerConnection;
 import io.rowlock.net.peer.TcpPeerNetwork;

@@ -1,11 +1,11 @@
 package io.rowlock.embedded;
 
+import io.rowlock.broker.access.acl.Acl;
+import io.rowlock.broker.access.acl.AclRules;
 import io.rowlock.broker.cluster.store.MetadataStore;
 import io.rowlock.broker.security.ListenerSecurity;
 import io.rowlock.broker.security.SaslMechanism;
 import io.rowlock.broker.security.SecurityProtocol;
-import io.rowlock.broker.security.acl.Acl;
-import io.rowlock.broker.security.acl.AclRules;
 import io.rowlock.broker.security.sasl.InitialUser;
 import io.rowlock.protocol.ErrorCode;
 import java.util.ArrayList;

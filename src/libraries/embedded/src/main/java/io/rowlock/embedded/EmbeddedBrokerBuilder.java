@@ -1,9 +1,9 @@
 package io.rowlock.embedded;
 
+import io.rowlock.broker.access.acl.Acl;
 import io.rowlock.broker.config.BrokerSettings;
 import io.rowlock.broker.config.InvalidSettingException;
 import io.rowlock.broker.config.topic.TieringConfigs;
-import io.rowlock.broker.security.acl.Acl;
 import io.rowlock.broker.security.sasl.InitialUser;
 import io.rowlock.ports.schema.RecordSchemas;
 import io.rowlock.protocol.acl.AclOperation;

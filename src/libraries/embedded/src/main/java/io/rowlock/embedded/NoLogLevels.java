@@ -1,6 +1,6 @@
 package io.rowlock.embedded;
 
-import io.rowlock.broker.api.configs.LogLevels;
+import io.rowlock.broker.api.LogLevels;
 import java.util.Map;
 
 /** Exposes no loggers to clients, because the loggers belong to the host application. */

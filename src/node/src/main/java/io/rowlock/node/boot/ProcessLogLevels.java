@@ -1,6 +1,6 @@
 package io.rowlock.node.boot;
 
-import io.rowlock.broker.api.configs.LogLevels;
+import io.rowlock.broker.api.LogLevels;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.rowlock.node.config;
 
-import io.rowlock.broker.security.Principal;
+import io.rowlock.broker.access.Principal;
 import io.rowlock.broker.security.sasl.InitialUser;
 import io.rowlock.ports.settings.InvalidConfigException;
 import org.eclipse.microprofile.config.Config;

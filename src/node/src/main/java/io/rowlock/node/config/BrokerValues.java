@@ -1,6 +1,7 @@
 package io.rowlock.node.config;
 
 import io.rowlock.admin.Units;
+import io.rowlock.broker.access.Principal;
 import io.rowlock.broker.config.BrokerSettings;
 import io.rowlock.broker.config.InvalidSettingException;
 import io.rowlock.broker.config.TopicSettings;
@@ -8,7 +9,6 @@ import io.rowlock.broker.config.broker.BrokerConfigs;
 import io.rowlock.broker.config.broker.GroupValues;
 import io.rowlock.broker.config.definition.Setting;
 import io.rowlock.broker.config.topic.TieringConfigs;
-import io.rowlock.broker.security.Principal;
 import io.rowlock.broker.security.PrincipalMappingRules;
 import io.rowlock.broker.security.sasl.InitialUser;
 import io.rowlock.ports.settings.InvalidConfigException;

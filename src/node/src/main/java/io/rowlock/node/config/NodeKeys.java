@@ -8,11 +8,11 @@ import static io.rowlock.node.config.ValueParser.oneOf;
 import static io.rowlock.node.config.ValueParser.wholeNumber;
 
 import io.netty.handler.ssl.ClientAuth;
+import io.rowlock.broker.access.Principal;
 import io.rowlock.broker.cluster.feature.FeatureUpgrade;
 import io.rowlock.broker.cluster.rollcall.FailoverMode;
 import io.rowlock.broker.link.source.LinkKeys;
 import io.rowlock.broker.partition.storage.Durability;
-import io.rowlock.broker.security.Principal;
 import io.rowlock.broker.security.SaslMechanism;
 import io.rowlock.broker.security.SecurityProtocol;
 import io.rowlock.http.HttpSettings;

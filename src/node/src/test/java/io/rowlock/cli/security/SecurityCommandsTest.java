@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.handler.ssl.ClientAuth;
 import io.rowlock.broker.BrokerInProcess;
+import io.rowlock.broker.access.acl.Acl;
+import io.rowlock.broker.access.acl.AclRules;
+import io.rowlock.broker.access.acl.CopiedAcls;
 import io.rowlock.broker.cluster.memory.InMemoryMetadataStore;
 import io.rowlock.broker.security.ListenerSecurity;
 import io.rowlock.broker.security.SecurityProtocol;
-import io.rowlock.broker.security.acl.Acl;
-import io.rowlock.broker.security.acl.AclRules;
-import io.rowlock.broker.security.acl.CopiedAcls;
 import io.rowlock.broker.security.sasl.SaslBroker;
 import io.rowlock.broker.security.sasl.ScramUsers;
 import io.rowlock.cli.CommandRun;

@@ -2,7 +2,7 @@ package io.rowlock.node.boot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rowlock.broker.api.configs.LogLevels;
+import io.rowlock.broker.api.LogLevels;
 import org.jboss.logmanager.LogContext;
 import org.jboss.logmanager.Logger;
 import org.junit.jupiter.api.AfterEach;

@@ -3,9 +3,9 @@ package io.rowlock.node.registry;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.rowlock.broker.access.Principal;
 import io.rowlock.broker.gateway.Caller;
 import io.rowlock.broker.gateway.RequestGateway;
-import io.rowlock.broker.security.Principal;
 import io.rowlock.protocol.ApiMessage;
 import io.rowlock.protocol.acl.AclOperation;
 import io.rowlock.protocol.acl.ResourceType;

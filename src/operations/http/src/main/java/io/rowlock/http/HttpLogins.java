@@ -2,10 +2,10 @@ package io.rowlock.http;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.rowlock.broker.access.Principal;
 import io.rowlock.broker.gateway.BrokerGateway;
 import io.rowlock.broker.gateway.CallerLogins;
 import io.rowlock.broker.gateway.LoginFailedException;
-import io.rowlock.broker.security.Principal;
 import io.vertx.core.Future;
 import io.vertx.core.http.Cookie;
 import io.vertx.core.http.HttpHeaders;

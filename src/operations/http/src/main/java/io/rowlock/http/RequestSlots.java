@@ -1,6 +1,6 @@
 package io.rowlock.http;
 
-import io.rowlock.broker.security.Principal;
+import io.rowlock.broker.access.Principal;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.ext.web.RoutingContext;
 import java.util.HashMap;

@@ -2,8 +2,8 @@ package io.rowlock.http;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import io.rowlock.broker.access.Principal;
 import io.rowlock.broker.gateway.BrokerGateway;
-import io.rowlock.broker.security.Principal;
 import io.rowlock.http.json.Login;
 import io.rowlock.http.json.SessionStatus;
 import io.vertx.core.Future;

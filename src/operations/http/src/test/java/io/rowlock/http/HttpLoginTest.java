@@ -6,9 +6,9 @@ import static java.net.http.HttpRequest.BodyPublishers.ofString;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rowlock.broker.access.AuditLog;
+import io.rowlock.broker.access.Principal;
 import io.rowlock.broker.gateway.CallerLogins;
-import io.rowlock.broker.security.AuditLog;
-import io.rowlock.broker.security.Principal;
 import io.rowlock.http.HttpFixture.Server;
 import io.rowlock.protocol.acl.AclOperation;
 import io.rowlock.protocol.acl.ResourceType;

@@ -1,9 +1,9 @@
 package io.rowlock.broker.gateway;
 
 import io.netty.buffer.Unpooled;
-import io.rowlock.broker.security.Principal;
-import io.rowlock.broker.security.acl.Access;
-import io.rowlock.broker.security.acl.Authorizer;
+import io.rowlock.broker.access.Principal;
+import io.rowlock.broker.access.acl.Access;
+import io.rowlock.broker.access.acl.Authorizer;
 import io.rowlock.broker.wire.GatewayService;
 import io.rowlock.broker.wire.HeapMessages;
 import io.rowlock.ports.async.Stages;

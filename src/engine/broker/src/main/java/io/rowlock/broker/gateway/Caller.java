@@ -1,6 +1,6 @@
 package io.rowlock.broker.gateway;
 
-import io.rowlock.broker.security.Principal;
+import io.rowlock.broker.access.Principal;
 import java.net.InetSocketAddress;
 import org.jspecify.annotations.Nullable;
 

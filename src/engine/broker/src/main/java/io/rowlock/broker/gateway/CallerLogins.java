@@ -2,10 +2,10 @@ package io.rowlock.broker.gateway;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.rowlock.broker.access.Principal;
 import io.rowlock.broker.cluster.image.EntryEditor;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.security.Credential;
-import io.rowlock.broker.security.Principal;
 import io.rowlock.broker.security.SaslMechanism;
 import io.rowlock.broker.security.sasl.Authenticator;
 import io.rowlock.broker.security.sasl.LoginStep;

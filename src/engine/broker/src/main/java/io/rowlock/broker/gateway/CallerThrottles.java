@@ -1,6 +1,6 @@
 package io.rowlock.broker.gateway;
 
-import io.rowlock.broker.security.Principal;
+import io.rowlock.broker.access.Principal;
 import io.rowlock.ports.Clock;
 import io.rowlock.ports.Scheduler;
 import java.time.Duration;

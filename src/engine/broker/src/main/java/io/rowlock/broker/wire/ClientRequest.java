@@ -1,9 +1,9 @@
 package io.rowlock.broker.wire;
 
 import io.netty.buffer.ByteBufAllocator;
+import io.rowlock.broker.access.acl.Access;
+import io.rowlock.broker.access.quota.RequestMeter;
 import io.rowlock.broker.api.ServedApi;
-import io.rowlock.broker.security.acl.Access;
-import io.rowlock.broker.security.quota.RequestMeter;
 import io.rowlock.net.Response;
 import io.rowlock.net.server.Exchange;
 import io.rowlock.ports.Scheduler;

@@ -1,8 +1,8 @@
 package io.rowlock.broker.wire;
 
-import io.rowlock.broker.security.Principal;
-import io.rowlock.broker.security.quota.QuotaManager;
-import io.rowlock.broker.security.quota.RequestMeter;
+import io.rowlock.broker.access.Principal;
+import io.rowlock.broker.access.quota.QuotaManager;
+import io.rowlock.broker.access.quota.RequestMeter;
 import io.rowlock.net.server.ServerConnection;
 import io.rowlock.protocol.ApiKey;
 import java.net.InetSocketAddress;

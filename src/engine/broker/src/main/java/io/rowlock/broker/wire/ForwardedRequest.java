@@ -1,10 +1,10 @@
 package io.rowlock.broker.wire;
 
 import io.netty.channel.EventLoop;
+import io.rowlock.broker.access.Principal;
+import io.rowlock.broker.access.acl.Access;
+import io.rowlock.broker.access.acl.ConnectionAuthorizer;
 import io.rowlock.broker.api.ServedApi;
-import io.rowlock.broker.security.Principal;
-import io.rowlock.broker.security.acl.Access;
-import io.rowlock.broker.security.acl.ConnectionAuthorizer;
 import io.rowlock.net.EventLoopScheduler;
 import io.rowlock.ports.Scheduler;
 import io.rowlock.protocol.ApiMessage;

@@ -4,12 +4,12 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.netty.buffer.Unpooled;
 import io.netty.channel.EventLoop;
+import io.rowlock.broker.access.Principal;
+import io.rowlock.broker.access.quota.QuotaManager;
 import io.rowlock.broker.api.ApiTable;
 import io.rowlock.broker.api.ListenerKind;
 import io.rowlock.broker.api.ServedApi;
 import io.rowlock.broker.peer.PeerService;
-import io.rowlock.broker.security.Principal;
-import io.rowlock.broker.security.quota.QuotaManager;
 import io.rowlock.net.BoundedLog;
 import io.rowlock.net.VertxInternals;
 import io.rowlock.protocol.ApiMessage;

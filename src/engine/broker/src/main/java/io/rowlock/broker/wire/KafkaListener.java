@@ -1,10 +1,10 @@
 package io.rowlock.broker.wire;
 
+import io.rowlock.broker.access.AuditLog;
+import io.rowlock.broker.access.quota.QuotaManager;
 import io.rowlock.broker.api.ApiTable;
 import io.rowlock.broker.api.ListenerKind;
-import io.rowlock.broker.security.AuditLog;
 import io.rowlock.broker.security.ListenerSecurity;
-import io.rowlock.broker.security.quota.QuotaManager;
 import io.rowlock.broker.security.sasl.Authenticator;
 import io.rowlock.net.ConnectionResources;
 import io.rowlock.net.server.TcpServer;

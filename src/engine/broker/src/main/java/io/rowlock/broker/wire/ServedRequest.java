@@ -1,9 +1,9 @@
 package io.rowlock.broker.wire;
 
+import io.rowlock.broker.access.Principal;
+import io.rowlock.broker.access.quota.RequestMeter;
 import io.rowlock.broker.api.RequestContext;
 import io.rowlock.broker.api.ServedApi;
-import io.rowlock.broker.security.Principal;
-import io.rowlock.broker.security.quota.RequestMeter;
 import io.rowlock.protocol.ApiMessage;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.MessageWriter;

@@ -1,8 +1,8 @@
 package io.rowlock.broker.wire;
 
 import io.netty.handler.ssl.ClientAuth;
+import io.rowlock.broker.access.AuditLog;
 import io.rowlock.broker.api.ListenerKind;
-import io.rowlock.broker.security.AuditLog;
 import io.rowlock.broker.security.SecurityProtocol;
 import io.rowlock.net.server.Exchange;
 import io.rowlock.net.server.RequestHandler;

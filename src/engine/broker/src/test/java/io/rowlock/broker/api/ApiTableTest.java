@@ -3,8 +3,8 @@ package io.rowlock.broker.api;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.rowlock.broker.access.acl.TestAuthorizer;
 import io.rowlock.broker.cluster.image.MetadataImage;
-import io.rowlock.broker.security.acl.TestAuthorizer;
 import io.rowlock.protocol.ApiKey;
 import io.rowlock.protocol.ApiMessage;
 import org.junit.jupiter.api.Test;

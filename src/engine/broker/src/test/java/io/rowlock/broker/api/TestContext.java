@@ -3,7 +3,7 @@ package io.rowlock.broker.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.buffer.UnpooledByteBufAllocator;
-import io.rowlock.broker.security.acl.Access;
+import io.rowlock.broker.access.acl.Access;
 import io.rowlock.ports.Scheduler;
 import io.rowlock.protocol.ApiMessage;
 import io.rowlock.protocol.MessageWriter;

@@ -2,11 +2,11 @@ package io.rowlock.broker.balancer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rowlock.broker.api.topics.Placement;
 import io.rowlock.broker.cluster.balance.BalancerMove;
 import io.rowlock.broker.cluster.image.NodeInfo;
 import io.rowlock.broker.cluster.image.PartitionInfo;
 import io.rowlock.broker.cluster.placement.ReplicaPlacer;
+import io.rowlock.broker.topic.Placement;
 import io.rowlock.testkit.SimRandom;
 import java.time.Duration;
 import java.util.Collections;

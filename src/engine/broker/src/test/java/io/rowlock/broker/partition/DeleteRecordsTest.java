@@ -3,11 +3,11 @@ package io.rowlock.broker.partition;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.broker.api.TestContext;
-import io.rowlock.broker.api.offsets.DeleteRecordsHandler;
 import io.rowlock.broker.cluster.MetadataAccess;
 import io.rowlock.broker.cluster.MetadataCache;
 import io.rowlock.broker.cluster.image.PartitionInfo;
 import io.rowlock.broker.partition.isr.FollowerSession;
+import io.rowlock.broker.records.offsets.DeleteRecordsHandler;
 import io.rowlock.log.retention.RetentionConfig;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.DeleteRecordsRequest;

@@ -5,8 +5,8 @@ import static io.rowlock.broker.partition.SimulatedPartitions.batch;
 import static io.rowlock.broker.partition.SimulatedPartitions.topic;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rowlock.broker.admin.replicas.DescribeProducersHandler;
 import io.rowlock.broker.api.TestContext;
-import io.rowlock.broker.api.replicas.DescribeProducersHandler;
 import io.rowlock.broker.cluster.image.PartitionInfo;
 import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.protocol.ErrorCode;

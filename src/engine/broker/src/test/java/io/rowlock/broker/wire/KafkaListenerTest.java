@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.buffer.Unpooled;
+import io.rowlock.broker.access.AuditLog;
+import io.rowlock.broker.access.acl.TestAuthorizer;
 import io.rowlock.broker.api.ApiHandler;
 import io.rowlock.broker.api.ApiTable;
 import io.rowlock.broker.api.AuthorizationRule;
@@ -12,9 +14,7 @@ import io.rowlock.broker.api.ListenerKind;
 import io.rowlock.broker.api.RequestContext;
 import io.rowlock.broker.cluster.feature.Feature;
 import io.rowlock.broker.cluster.image.MetadataImage;
-import io.rowlock.broker.security.AuditLog;
 import io.rowlock.broker.security.ListenerSecurity;
-import io.rowlock.broker.security.acl.TestAuthorizer;
 import io.rowlock.net.BoundedLog;
 import io.rowlock.net.ConnectionLimits;
 import io.rowlock.net.ConnectionResources;

@@ -3,6 +3,8 @@ package io.rowlock.broker.wire;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.buffer.PooledByteBufAllocator;
+import io.rowlock.broker.access.AuditLog;
+import io.rowlock.broker.access.acl.TestAuthorizer;
 import io.rowlock.broker.api.ApiTable;
 import io.rowlock.broker.api.AuthorizationRule;
 import io.rowlock.broker.api.ListenerKind;
@@ -12,9 +14,7 @@ import io.rowlock.broker.metrics.BrokerMetrics;
 import io.rowlock.broker.metrics.LatencyHistogram;
 import io.rowlock.broker.metrics.Metric;
 import io.rowlock.broker.metrics.MetricSink;
-import io.rowlock.broker.security.AuditLog;
 import io.rowlock.broker.security.ListenerSecurity;
-import io.rowlock.broker.security.acl.TestAuthorizer;
 import io.rowlock.net.BoundedLog;
 import io.rowlock.net.ConnectionLimits;
 import io.rowlock.net.ConnectionResources;

@@ -1,5 +1,6 @@
 package io.rowlock.broker.outbox;
 
+import io.rowlock.broker.access.Principal;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.image.PartitionInfo;
@@ -11,7 +12,6 @@ import io.rowlock.broker.outbox.source.ParkReason;
 import io.rowlock.broker.outbox.source.ParkedRow;
 import io.rowlock.broker.outbox.source.StoredBatch;
 import io.rowlock.broker.partition.InternalBatch;
-import io.rowlock.broker.security.Principal;
 import io.rowlock.protocol.record.Murmur2;
 import java.util.ArrayList;
 import java.util.Collection;

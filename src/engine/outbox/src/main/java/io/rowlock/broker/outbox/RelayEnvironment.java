@@ -1,5 +1,7 @@
 package io.rowlock.broker.outbox;
 
+import io.rowlock.broker.access.acl.Authorizer;
+import io.rowlock.broker.access.quota.QuotaManager;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.cluster.loss.Loss;
@@ -7,8 +9,6 @@ import io.rowlock.broker.cluster.placement.TopicService;
 import io.rowlock.broker.cluster.store.PollHints;
 import io.rowlock.broker.partition.PartitionSettings;
 import io.rowlock.broker.peer.PeerRequests;
-import io.rowlock.broker.security.acl.Authorizer;
-import io.rowlock.broker.security.quota.QuotaManager;
 import io.rowlock.ports.Clock;
 import io.rowlock.ports.RandomSource;
 import io.rowlock.ports.Scheduler;

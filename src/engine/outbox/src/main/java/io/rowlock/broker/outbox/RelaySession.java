@@ -1,5 +1,7 @@
 package io.rowlock.broker.outbox;
 
+import io.rowlock.broker.access.Principal;
+import io.rowlock.broker.access.quota.RequestMeter;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.image.TopicInfo;
@@ -11,8 +13,6 @@ import io.rowlock.broker.outbox.source.OutboxSource;
 import io.rowlock.broker.outbox.source.ParkedRow;
 import io.rowlock.broker.outbox.source.StoredBatch;
 import io.rowlock.broker.partition.InternalBatch;
-import io.rowlock.broker.security.Principal;
-import io.rowlock.broker.security.quota.RequestMeter;
 import io.rowlock.log.producer.ProducerMemory;
 import io.rowlock.protocol.message.ProduceRequest;
 import io.rowlock.protocol.record.RecordBatch;

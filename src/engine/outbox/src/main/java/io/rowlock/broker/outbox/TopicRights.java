@@ -1,8 +1,8 @@
 package io.rowlock.broker.outbox;
 
-import io.rowlock.broker.security.Principal;
-import io.rowlock.broker.security.acl.Access;
-import io.rowlock.broker.security.acl.Authorizer;
+import io.rowlock.broker.access.Principal;
+import io.rowlock.broker.access.acl.Access;
+import io.rowlock.broker.access.acl.Authorizer;
 import io.rowlock.protocol.ApiKey;
 import io.rowlock.protocol.acl.AclOperation;
 import io.rowlock.protocol.acl.ResourceType;

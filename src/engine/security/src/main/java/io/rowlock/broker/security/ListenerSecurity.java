@@ -1,6 +1,7 @@
 package io.rowlock.broker.security;
 
 import io.netty.handler.ssl.ClientAuth;
+import io.rowlock.broker.access.Principal;
 import io.rowlock.net.tls.ServerTls;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,5 +1,6 @@
 package io.rowlock.broker.security;
 
+import io.rowlock.broker.access.Principal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

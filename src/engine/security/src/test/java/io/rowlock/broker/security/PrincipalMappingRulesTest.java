@@ -3,6 +3,7 @@ package io.rowlock.broker.security;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.rowlock.broker.access.Principal;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;

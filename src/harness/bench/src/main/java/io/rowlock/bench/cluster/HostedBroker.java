@@ -1,12 +1,11 @@
 package io.rowlock.bench.cluster;
 
 import io.agroal.api.AgroalDataSource;
+import io.rowlock.broker.BrokerConfig;
+import io.rowlock.broker.BrokerStores;
 import io.rowlock.broker.RunningBroker;
-import io.rowlock.broker.api.configs.LogLevels;
-import io.rowlock.broker.assembly.BrokerConfig;
+import io.rowlock.broker.api.LogLevels;
 import io.rowlock.broker.assembly.BrokerPorts;
-import io.rowlock.broker.assembly.BrokerStores;
-import io.rowlock.broker.assembly.ListenerAddress;
 import io.rowlock.broker.cluster.MetadataCache;
 import io.rowlock.broker.cluster.image.Endpoint;
 import io.rowlock.broker.cluster.image.MetadataImage;
@@ -19,6 +18,7 @@ import io.rowlock.broker.cluster.store.NodeRegistration;
 import io.rowlock.broker.config.BrokerSettings;
 import io.rowlock.broker.outbox.source.OutboxSource;
 import io.rowlock.broker.partition.storage.Durability;
+import io.rowlock.broker.wire.ListenerAddress;
 import io.rowlock.log.LogEnvironment;
 import io.rowlock.log.directory.LogDirectory;
 import io.rowlock.log.file.FileHandleCache;

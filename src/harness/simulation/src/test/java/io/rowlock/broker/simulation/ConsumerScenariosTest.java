@@ -9,7 +9,7 @@ import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
-import io.rowlock.broker.api.configs.ResourceTypes;
+import io.rowlock.broker.admin.configs.ResourceTypes;
 import io.rowlock.broker.cluster.store.NewTopic;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.DescribeConsumersRequest;

@@ -2,7 +2,7 @@ package io.rowlock.broker.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rowlock.broker.api.configs.ResourceTypes;
+import io.rowlock.broker.admin.configs.ResourceTypes;
 import io.rowlock.broker.cluster.store.DeleteTopicResult;
 import io.rowlock.broker.config.topic.DeletionProtection;
 import io.rowlock.protocol.ErrorCode;

@@ -2,14 +2,14 @@ package io.rowlock.broker.simulation;
 
 import io.rowlock.broker.Broker;
 import io.rowlock.broker.BrokerAccess;
+import io.rowlock.broker.BrokerConfig;
 import io.rowlock.broker.BrokerHost;
+import io.rowlock.broker.BrokerStores;
 import io.rowlock.broker.alert.AlertKind;
 import io.rowlock.broker.api.ListenerKind;
-import io.rowlock.broker.api.configs.MapLogLevels;
-import io.rowlock.broker.assembly.BrokerConfig;
+import io.rowlock.broker.api.MapLogLevels;
 import io.rowlock.broker.assembly.BrokerLease;
 import io.rowlock.broker.assembly.BrokerPorts;
-import io.rowlock.broker.assembly.BrokerStores;
 import io.rowlock.broker.cluster.MetadataCache;
 import io.rowlock.broker.cluster.image.Endpoint;
 import io.rowlock.broker.cluster.membership.BrokerEpochFile;

@@ -1,5 +1,6 @@
 package io.rowlock.broker.simulation;
 
+import io.rowlock.broker.access.Principal;
 import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.consumer.ConsumerId;
 import io.rowlock.broker.consumer.ConsumerKind;
@@ -11,7 +12,6 @@ import io.rowlock.broker.outbox.source.SinkChanges;
 import io.rowlock.broker.outbox.source.SinkRecord;
 import io.rowlock.broker.outbox.source.SinkStore;
 import io.rowlock.broker.partition.PartitionView;
-import io.rowlock.broker.security.Principal;
 import io.rowlock.testkit.SimRandom;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -3,7 +3,7 @@ package io.rowlock.broker.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.buffer.Unpooled;
-import io.rowlock.broker.api.configs.ResourceTypes;
+import io.rowlock.broker.admin.configs.ResourceTypes;
 import io.rowlock.broker.cluster.backup.BackupState;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.TopicInfo;

@@ -3,6 +3,7 @@ package io.rowlock.broker.simulation;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rowlock.broker.access.Principal;
 import io.rowlock.broker.cluster.image.GroupOverrides;
 import io.rowlock.broker.cluster.state.ClusterEvent;
 import io.rowlock.broker.cluster.state.Effect;
@@ -10,7 +11,6 @@ import io.rowlock.broker.cluster.state.StateKind;
 import io.rowlock.broker.outbox.source.InboxStatus;
 import io.rowlock.broker.outbox.source.OutboxRow;
 import io.rowlock.broker.outbox.source.Sink;
-import io.rowlock.broker.security.Principal;
 import io.rowlock.protocol.message.EndTxnRequest;
 import io.rowlock.protocol.message.EndTxnResponse;
 import io.rowlock.protocol.message.InitProducerIdRequest;

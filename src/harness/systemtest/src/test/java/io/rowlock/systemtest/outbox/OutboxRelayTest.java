@@ -2,8 +2,8 @@ package io.rowlock.systemtest.outbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rowlock.broker.access.Principal;
 import io.rowlock.broker.outbox.source.OutboxRow;
-import io.rowlock.broker.security.Principal;
 import io.rowlock.embedded.EmbeddedBroker;
 import io.rowlock.sql.JdbcOutboxSource;
 import io.rowlock.sql.SourceSettings;

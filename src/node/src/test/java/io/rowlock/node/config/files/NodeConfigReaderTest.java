@@ -3,9 +3,9 @@ package io.rowlock.node.config.files;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.rowlock.broker.access.Principal;
 import io.rowlock.broker.cluster.image.Endpoint;
 import io.rowlock.broker.partition.storage.Durability;
-import io.rowlock.broker.security.Principal;
 import io.rowlock.broker.security.sasl.InitialUser;
 import io.rowlock.log.journal.JournalConfig;
 import io.rowlock.node.config.ListenerSettings;

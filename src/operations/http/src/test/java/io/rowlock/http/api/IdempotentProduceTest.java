@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.rowlock.admin.AdminErrors;
+import io.rowlock.broker.access.Principal;
 import io.rowlock.broker.gateway.Caller;
-import io.rowlock.broker.security.Principal;
 import io.rowlock.client.wire.AdminRequest;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.InitProducerIdRequest;

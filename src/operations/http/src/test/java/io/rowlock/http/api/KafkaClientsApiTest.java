@@ -5,8 +5,8 @@ import static io.rowlock.http.api.ApiClient.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.rowlock.broker.access.Principal;
 import io.rowlock.broker.gateway.Caller;
-import io.rowlock.broker.security.Principal;
 import io.rowlock.protocol.message.StreamsGroupHeartbeatRequest;
 import io.rowlock.protocol.message.StreamsGroupHeartbeatResponse;
 import io.rowlock.testkit.tier.LongTier;

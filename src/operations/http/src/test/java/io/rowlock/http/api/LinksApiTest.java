@@ -4,8 +4,8 @@ import static io.rowlock.http.api.ApiClient.each;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.rowlock.broker.access.Principal;
 import io.rowlock.broker.gateway.Caller;
-import io.rowlock.broker.security.Principal;
 import io.rowlock.http.HttpFixture;
 import io.rowlock.protocol.link.LinkOperation;
 import io.rowlock.protocol.link.LinkSettingNames;

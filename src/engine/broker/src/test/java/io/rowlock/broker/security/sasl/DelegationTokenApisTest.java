@@ -8,10 +8,10 @@ import static io.rowlock.protocol.ErrorCode.NONE;
 import static io.rowlock.protocol.ErrorCode.SASL_AUTHENTICATION_FAILED;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rowlock.broker.access.acl.Acl;
+import io.rowlock.broker.access.acl.AclRules;
 import io.rowlock.broker.cluster.image.MetadataEntries;
 import io.rowlock.broker.cluster.security.RestoredRights;
-import io.rowlock.broker.security.acl.Acl;
-import io.rowlock.broker.security.acl.AclRules;
 import io.rowlock.protocol.ApiKey;
 import io.rowlock.protocol.ApiMessage;
 import io.rowlock.protocol.ErrorCode;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
+import io.rowlock.broker.access.AuditLog;
 import io.rowlock.broker.config.BrokerSettings;
-import io.rowlock.broker.security.AuditLog;
 import io.rowlock.broker.security.SaslMechanism;
 import io.rowlock.protocol.ApiKey;
 import io.rowlock.protocol.ErrorCode;

@@ -1,11 +1,10 @@
 package io.rowlock.broker.security.sasl;
 
+import io.rowlock.broker.BrokerConfig;
+import io.rowlock.broker.BrokerStores;
 import io.rowlock.broker.RunningBroker;
-import io.rowlock.broker.api.configs.MapLogLevels;
-import io.rowlock.broker.assembly.BrokerConfig;
+import io.rowlock.broker.api.MapLogLevels;
 import io.rowlock.broker.assembly.BrokerPorts;
-import io.rowlock.broker.assembly.BrokerStores;
-import io.rowlock.broker.assembly.ListenerAddress;
 import io.rowlock.broker.cluster.MetadataCache;
 import io.rowlock.broker.cluster.image.Endpoint;
 import io.rowlock.broker.cluster.image.EntryEditor;
@@ -25,6 +24,7 @@ import io.rowlock.broker.partition.storage.Durability;
 import io.rowlock.broker.security.ListenerSecurity;
 import io.rowlock.broker.security.SaslMechanism;
 import io.rowlock.broker.security.SecurityProtocol;
+import io.rowlock.broker.wire.ListenerAddress;
 import io.rowlock.log.LogEnvironment;
 import io.rowlock.log.directory.LogDirectory;
 import io.rowlock.log.journal.JournalConfig;

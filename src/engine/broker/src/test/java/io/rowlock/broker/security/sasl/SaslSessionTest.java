@@ -4,7 +4,7 @@ import static io.rowlock.broker.security.sasl.SaslBroker.password;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rowlock.broker.security.AuditLog;
+import io.rowlock.broker.access.AuditLog;
 import io.rowlock.protocol.ApiKey;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.ApiVersionsRequest;

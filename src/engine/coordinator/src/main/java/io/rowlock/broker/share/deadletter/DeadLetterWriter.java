@@ -14,6 +14,7 @@ import io.rowlock.broker.partition.PartitionSettings;
 import io.rowlock.broker.partition.storage.PartitionKey;
 import io.rowlock.broker.peer.PeerRequests;
 import io.rowlock.broker.share.records.DeadLetter;
+import io.rowlock.broker.topic.DeadLetterTopics;
 import io.rowlock.net.BoundedLog;
 import io.rowlock.ports.Clock;
 import io.rowlock.ports.async.OutageLogger;

@@ -1,5 +1,9 @@
 package io.rowlock.broker.link.acl;
 
+import io.rowlock.broker.access.acl.Acl;
+import io.rowlock.broker.access.acl.AclRules;
+import io.rowlock.broker.access.acl.AclSet;
+import io.rowlock.broker.access.acl.CopiedAcls;
 import io.rowlock.broker.cluster.image.EntryEditor;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.TopicInfo;
@@ -9,10 +13,6 @@ import io.rowlock.broker.cluster.security.AuthorizationMode;
 import io.rowlock.broker.cluster.store.MetadataStore;
 import io.rowlock.broker.link.source.LinkException;
 import io.rowlock.broker.link.spi.MetadataCopier;
-import io.rowlock.broker.security.acl.Acl;
-import io.rowlock.broker.security.acl.AclRules;
-import io.rowlock.broker.security.acl.AclSet;
-import io.rowlock.broker.security.acl.CopiedAcls;
 import io.rowlock.broker.security.sasl.ScramUsers;
 import io.rowlock.ports.async.Stages;
 import io.rowlock.protocol.ErrorCode;

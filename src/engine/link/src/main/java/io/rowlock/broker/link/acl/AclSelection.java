@@ -1,7 +1,7 @@
 package io.rowlock.broker.link.acl;
 
+import io.rowlock.broker.access.acl.Acl;
 import io.rowlock.broker.link.spi.MetadataCopier.Scope;
-import io.rowlock.broker.security.acl.Acl;
 import io.rowlock.protocol.acl.ResourceType;
 import io.rowlock.protocol.link.LinkSettingNames;
 import io.rowlock.protocol.message.AlterLinkResponse.LinkFinding;

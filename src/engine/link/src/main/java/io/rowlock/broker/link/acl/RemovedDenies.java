@@ -4,11 +4,11 @@ import static io.rowlock.broker.cluster.image.FieldType.LONG;
 import static io.rowlock.broker.cluster.image.FieldType.TEXT;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.rowlock.broker.access.acl.Acl;
 import io.rowlock.broker.cluster.image.EntryEditor;
 import io.rowlock.broker.cluster.image.EntryKind;
 import io.rowlock.broker.cluster.image.Layout;
 import io.rowlock.broker.cluster.image.MetadataImage;
-import io.rowlock.broker.security.acl.Acl;
 import io.rowlock.protocol.acl.PatternType;
 import io.rowlock.protocol.acl.Permission;
 import io.rowlock.protocol.acl.ResourceType;

@@ -1,7 +1,7 @@
 package io.rowlock.broker.link.acl;
 
-import io.rowlock.broker.security.Principal;
-import io.rowlock.broker.security.acl.Acl;
+import io.rowlock.broker.access.Principal;
+import io.rowlock.broker.access.acl.Acl;
 import io.rowlock.protocol.acl.AclOperation;
 import io.rowlock.protocol.acl.PatternType;
 import io.rowlock.protocol.acl.Permission;

@@ -1,5 +1,6 @@
 package io.rowlock.broker.link.control;
 
+import io.rowlock.broker.access.acl.CopiedAcls;
 import io.rowlock.broker.cluster.image.EntryEditor;
 import io.rowlock.broker.cluster.link.LinkDefinition;
 import io.rowlock.broker.cluster.link.LinkDefinition.Mode;
@@ -9,7 +10,6 @@ import io.rowlock.broker.link.source.LinkClient;
 import io.rowlock.broker.link.source.LinkException;
 import io.rowlock.broker.link.source.LinkKeys;
 import io.rowlock.broker.link.spi.LinkEnvironment;
-import io.rowlock.broker.security.acl.CopiedAcls;
 import io.rowlock.ports.async.Stages;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.link.LinkSettingNames;

@@ -1,5 +1,8 @@
 package io.rowlock.broker.link.control;
 
+import io.rowlock.broker.access.acl.Acl;
+import io.rowlock.broker.access.acl.AclSet;
+import io.rowlock.broker.access.acl.CopiedAcls;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.link.LinkedTopic;
 import io.rowlock.broker.cluster.security.AuthorizationMode;
@@ -9,9 +12,6 @@ import io.rowlock.broker.link.source.SourcePartition;
 import io.rowlock.broker.link.source.SourceTopics;
 import io.rowlock.broker.link.spi.LinkEnvironment;
 import io.rowlock.broker.link.spi.MetadataCopier;
-import io.rowlock.broker.security.acl.Acl;
-import io.rowlock.broker.security.acl.AclSet;
-import io.rowlock.broker.security.acl.CopiedAcls;
 import io.rowlock.ports.async.Stages;
 import io.rowlock.protocol.acl.Permission;
 import io.rowlock.protocol.acl.ResourceType;

@@ -1,5 +1,6 @@
 package io.rowlock.broker.outbox.sink;
 
+import io.rowlock.broker.access.acl.Access;
 import io.rowlock.broker.alert.AlertKind;
 import io.rowlock.broker.alert.AlertSink;
 import io.rowlock.broker.cluster.image.TopicInfo;
@@ -10,7 +11,6 @@ import io.rowlock.broker.outbox.source.Sink;
 import io.rowlock.broker.outbox.source.SinkChanges;
 import io.rowlock.broker.outbox.source.SinkStore;
 import io.rowlock.broker.partition.PartitionSettings;
-import io.rowlock.broker.security.acl.Access;
 import io.rowlock.log.compaction.CompactionConfig;
 import io.rowlock.ports.async.OutageLogger;
 import io.rowlock.ports.async.Stages;

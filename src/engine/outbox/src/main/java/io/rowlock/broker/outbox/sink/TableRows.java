@@ -1,12 +1,12 @@
 package io.rowlock.broker.outbox.sink;
 
+import io.rowlock.broker.access.acl.Access;
 import io.rowlock.broker.outbox.source.OutboxRow;
 import io.rowlock.broker.outbox.source.Sink;
 import io.rowlock.broker.outbox.source.SinkChanges;
 import io.rowlock.broker.outbox.source.SinkChanges.Parked;
 import io.rowlock.broker.outbox.source.SinkChanges.Reason;
 import io.rowlock.broker.outbox.source.SinkRecord;
-import io.rowlock.broker.security.acl.Access;
 import io.rowlock.ports.schema.FramedPayload;
 import io.rowlock.ports.schema.InvalidPayloadException;
 import io.rowlock.ports.schema.RecordSchemas;

@@ -1,7 +1,7 @@
 package io.rowlock.broker.outbox.source;
 
+import io.rowlock.broker.access.Principal;
 import io.rowlock.broker.cluster.image.PartitionId;
-import io.rowlock.broker.security.Principal;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,6 @@
 package io.rowlock.broker.outbox.source;
 
-import io.rowlock.broker.security.Principal;
+import io.rowlock.broker.access.Principal;
 import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;

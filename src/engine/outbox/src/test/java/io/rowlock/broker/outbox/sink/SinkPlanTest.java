@@ -2,12 +2,12 @@ package io.rowlock.broker.outbox.sink;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rowlock.broker.access.Principal;
 import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.outbox.source.InboxStatus;
 import io.rowlock.broker.outbox.source.PositionEpoch;
 import io.rowlock.broker.outbox.source.Sink;
 import io.rowlock.broker.outbox.source.Sink.Position;
-import io.rowlock.broker.security.Principal;
 import io.rowlock.protocol.message.SinkReadResponse.SinkResult;
 import java.util.List;
 import java.util.Map;

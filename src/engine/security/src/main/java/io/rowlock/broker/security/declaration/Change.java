@@ -1,7 +1,7 @@
 package io.rowlock.broker.security.declaration;
 
-import io.rowlock.broker.security.acl.Acl;
-import io.rowlock.broker.security.quota.QuotaEntity;
+import io.rowlock.broker.access.acl.Acl;
+import io.rowlock.broker.access.quota.QuotaEntity;
 import io.rowlock.protocol.declaration.ChangeAction;
 import io.rowlock.protocol.declaration.ObjectKind;
 import java.math.BigDecimal;

@@ -1,9 +1,9 @@
 package io.rowlock.broker.security.declaration;
 
-import io.rowlock.broker.security.acl.Acl;
-import io.rowlock.broker.security.quota.ClientQuotas;
-import io.rowlock.broker.security.quota.QuotaEntity;
-import io.rowlock.broker.security.quota.QuotaKey;
+import io.rowlock.broker.access.acl.Acl;
+import io.rowlock.broker.access.quota.ClientQuotas;
+import io.rowlock.broker.access.quota.QuotaEntity;
+import io.rowlock.broker.access.quota.QuotaKey;
 import io.rowlock.broker.security.sasl.ScramChanges;
 import java.util.List;
 import java.util.Map;

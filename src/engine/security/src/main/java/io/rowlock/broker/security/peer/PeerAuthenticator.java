@@ -1,12 +1,12 @@
 package io.rowlock.broker.security.peer;
 
+import io.rowlock.broker.access.AuditLog;
 import io.rowlock.broker.cluster.feature.Feature;
 import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.image.MetadataDelta;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.security.ClusterSecret;
 import io.rowlock.broker.cluster.security.ClusterSecrets;
-import io.rowlock.broker.security.AuditLog;
 import io.rowlock.net.peer.PeerConnection;
 import io.rowlock.ports.Clock;
 import java.net.InetSocketAddress;

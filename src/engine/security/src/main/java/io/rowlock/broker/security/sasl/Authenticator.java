@@ -1,11 +1,11 @@
 package io.rowlock.broker.security.sasl;
 
+import io.rowlock.broker.access.AuditLog;
+import io.rowlock.broker.access.Principal;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.config.security.SaslSettings;
 import io.rowlock.broker.metrics.BrokerMetrics;
 import io.rowlock.broker.metrics.MetricSink;
-import io.rowlock.broker.security.AuditLog;
-import io.rowlock.broker.security.Principal;
 import io.rowlock.broker.security.SaslMechanism;
 import io.rowlock.broker.security.peer.PeerAuthenticator;
 import io.rowlock.ports.Clock;

@@ -2,8 +2,8 @@ package io.rowlock.broker.security.sasl;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.rowlock.broker.access.Principal;
 import io.rowlock.broker.cluster.image.MetadataImage;
-import io.rowlock.broker.security.Principal;
 import io.rowlock.broker.security.sasl.LoginStep.Failure;
 import io.rowlock.broker.security.sasl.LoginStep.Success;
 import io.rowlock.broker.security.token.DelegationToken;

@@ -1,16 +1,16 @@
 package io.rowlock.broker.security.sasl;
 
+import io.rowlock.broker.access.OrphanedRights;
+import io.rowlock.broker.access.Principal;
+import io.rowlock.broker.access.acl.Acl;
+import io.rowlock.broker.access.acl.AclSet;
+import io.rowlock.broker.access.acl.Administrators;
+import io.rowlock.broker.access.quota.ClientQuotas;
+import io.rowlock.broker.access.quota.QuotaEntity;
 import io.rowlock.broker.cluster.feature.Feature;
 import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.image.EntryEditor;
 import io.rowlock.broker.cluster.image.EntryKind;
-import io.rowlock.broker.security.OrphanedRights;
-import io.rowlock.broker.security.Principal;
-import io.rowlock.broker.security.acl.Acl;
-import io.rowlock.broker.security.acl.AclSet;
-import io.rowlock.broker.security.acl.Administrators;
-import io.rowlock.broker.security.quota.ClientQuotas;
-import io.rowlock.broker.security.quota.QuotaEntity;
 import io.rowlock.broker.security.token.TokenRules;
 import io.rowlock.protocol.acl.Permission;
 import java.util.HashMap;

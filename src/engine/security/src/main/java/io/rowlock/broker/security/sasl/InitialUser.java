@@ -2,10 +2,10 @@ package io.rowlock.broker.security.sasl;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.rowlock.broker.access.OrphanedRights;
 import io.rowlock.broker.cluster.image.EntryEditor;
 import io.rowlock.broker.cluster.store.Committed;
 import io.rowlock.broker.cluster.store.MetadataStore;
-import io.rowlock.broker.security.OrphanedRights;
 import io.rowlock.ports.SecureBytes;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.sasl.ScramAlgorithm;

@@ -1,8 +1,8 @@
 package io.rowlock.broker.security.sasl;
 
+import io.rowlock.broker.access.Principal;
 import io.rowlock.broker.config.security.SaslSettings;
 import io.rowlock.broker.security.Credential;
-import io.rowlock.broker.security.Principal;
 import io.rowlock.broker.security.sasl.LoginStep.Failure;
 import io.rowlock.ports.Clock;
 import java.time.Duration;

@@ -1,8 +1,8 @@
 package io.rowlock.broker.security.sasl;
 
+import io.rowlock.broker.access.Principal;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.security.Credential;
-import io.rowlock.broker.security.Principal;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 

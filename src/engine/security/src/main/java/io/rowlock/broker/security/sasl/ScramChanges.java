@@ -2,10 +2,10 @@ package io.rowlock.broker.security.sasl;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.rowlock.broker.access.OrphanedRights;
+import io.rowlock.broker.access.acl.AclSet;
+import io.rowlock.broker.access.acl.Administrators;
 import io.rowlock.broker.cluster.image.EntryEditor;
-import io.rowlock.broker.security.OrphanedRights;
-import io.rowlock.broker.security.acl.AclSet;
-import io.rowlock.broker.security.acl.Administrators;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.sasl.ScramAlgorithm;
 import java.util.EnumMap;

@@ -2,13 +2,13 @@ package io.rowlock.broker.security.declaration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rowlock.broker.access.acl.Acl;
+import io.rowlock.broker.access.acl.AclRules;
+import io.rowlock.broker.access.acl.AclSet;
+import io.rowlock.broker.access.acl.Administrators;
+import io.rowlock.broker.access.acl.CopiedAcls;
 import io.rowlock.broker.cluster.image.EntryEditor;
 import io.rowlock.broker.cluster.memory.InMemoryMetadataStore;
-import io.rowlock.broker.security.acl.Acl;
-import io.rowlock.broker.security.acl.AclRules;
-import io.rowlock.broker.security.acl.AclSet;
-import io.rowlock.broker.security.acl.Administrators;
-import io.rowlock.broker.security.acl.CopiedAcls;
 import io.rowlock.broker.security.sasl.ScramChanges;
 import io.rowlock.ports.SystemClock;
 import io.rowlock.ports.SystemRandom;

@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.rowlock.broker.access.Principal;
 import io.rowlock.broker.config.BrokerSettings;
-import io.rowlock.broker.security.Principal;
 import io.rowlock.ports.SystemClock;
 import io.rowlock.testkit.oauth.MockIssuer;
 import io.rowlock.testkit.oauth.SigningKey;

@@ -2,14 +2,14 @@ package io.rowlock.broker.simulation.link;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rowlock.broker.access.acl.Acl;
+import io.rowlock.broker.access.acl.CopiedAcls;
 import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.cluster.link.CopyHistory;
 import io.rowlock.broker.cluster.link.LinkDefinition;
 import io.rowlock.broker.cluster.security.AuthorizationMode;
 import io.rowlock.broker.cluster.store.ConfigChange;
 import io.rowlock.broker.cluster.store.ConfigResource;
-import io.rowlock.broker.security.acl.Acl;
-import io.rowlock.broker.security.acl.CopiedAcls;
 import io.rowlock.broker.simulation.SimNode;
 import io.rowlock.protocol.acl.AclOperation;
 import io.rowlock.protocol.acl.PatternType;

@@ -1,5 +1,6 @@
 package io.rowlock.broker.simulation.outbox;
 
+import io.rowlock.broker.access.Principal;
 import io.rowlock.broker.cluster.image.PartitionInfo;
 import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.outbox.source.OutboxRow;
@@ -7,7 +8,6 @@ import io.rowlock.broker.outbox.source.ParkReason;
 import io.rowlock.broker.outbox.source.Sink;
 import io.rowlock.broker.partition.Partition;
 import io.rowlock.broker.partition.PartitionView;
-import io.rowlock.broker.security.Principal;
 import io.rowlock.broker.simulation.ClientHistory;
 import io.rowlock.broker.simulation.Invariant;
 import io.rowlock.broker.simulation.Records;

@@ -1,7 +1,7 @@
 package io.rowlock.broker.simulation.outbox;
 
+import io.rowlock.broker.access.Principal;
 import io.rowlock.broker.outbox.source.OutboxRow;
-import io.rowlock.broker.security.Principal;
 import io.rowlock.broker.simulation.SimClient;
 import io.rowlock.broker.simulation.SimOutbox;
 import io.rowlock.broker.simulation.SimWorld;

@@ -3,9 +3,9 @@ package io.rowlock.broker.simulation.outbox;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rowlock.broker.access.Principal;
 import io.rowlock.broker.outbox.source.OutboxRow;
 import io.rowlock.broker.outbox.source.Sink;
-import io.rowlock.broker.security.Principal;
 import io.rowlock.broker.simulation.SimNode;
 import io.rowlock.broker.simulation.SimOutbox;
 import io.rowlock.broker.simulation.SimTable;

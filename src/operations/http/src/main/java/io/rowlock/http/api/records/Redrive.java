@@ -6,7 +6,7 @@ import io.rowlock.admin.GroupLock;
 import io.rowlock.admin.Offsets;
 import io.rowlock.admin.Topics;
 import io.rowlock.admin.json.Schema;
-import io.rowlock.broker.api.group.OffsetCommitHandler;
+import io.rowlock.broker.group.api.OffsetCommitHandler;
 import io.rowlock.client.IncomingRecord;
 import io.rowlock.client.OutgoingRecord;
 import io.rowlock.client.Producer;

@@ -6,7 +6,7 @@ import io.rowlock.admin.AdminErrors;
 import io.rowlock.admin.json.Input;
 import io.rowlock.admin.json.Schema;
 import io.rowlock.admin.result.AclEntry;
-import io.rowlock.broker.security.acl.Acl;
+import io.rowlock.broker.access.acl.Acl;
 import io.rowlock.http.api.request.Call;
 import io.rowlock.http.api.request.OperationGroup;
 import io.rowlock.http.api.request.Page;

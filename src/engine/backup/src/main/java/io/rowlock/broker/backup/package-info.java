@@ -1,0 +1,5 @@
+/** Connects the backup and the restore of topics to a broker. */
+@NullMarked
+package io.rowlock.broker.backup;
+
+import org.jspecify.annotations.NullMarked;

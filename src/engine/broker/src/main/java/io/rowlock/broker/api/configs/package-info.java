@@ -1,5 +1,0 @@
-/** Handlers that describe and alter topic settings, broker settings and log levels. */
-@NullMarked
-package io.rowlock.broker.api.configs;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The APIs of {@code rowlock apply}. */
-@NullMarked
-package io.rowlock.broker.api.declaration;
-
-import org.jspecify.annotations.NullMarked;

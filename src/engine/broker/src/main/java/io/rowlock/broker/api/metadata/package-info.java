@@ -1,5 +1,0 @@
-/** Handlers that describe the cluster's nodes, topics and partitions, as seen through one listener. */
-@NullMarked
-package io.rowlock.broker.api.metadata;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** ListOffsets and DeleteRecords: offset lookups, and changes of the log start offset. */
-@NullMarked
-package io.rowlock.broker.api.offsets;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The SASL APIs and the APIs that manage SCRAM credentials. */
-@NullMarked
-package io.rowlock.broker.api.sasl;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,7 +1,0 @@
-/**
- * Creation and deletion of topics and partitions: validation and placement without I/O, then the metadata store calls.
- */
-@NullMarked
-package io.rowlock.broker.api.topics;
-
-import org.jspecify.annotations.NullMarked;

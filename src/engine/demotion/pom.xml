@@ -1,0 +1,23 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>io.rowlock</groupId>
+    <artifactId>rowlock</artifactId>
+    <version>1.2.0</version>
+    <relativePath>../../../pom.xml</relativePath>
+  </parent>
+
+  <artifactId>rowlock-demotion</artifactId>
+  <name>Rowlock :: demotion</name>
+  <description>The demotion of sick nodes</description>
+
+  <dependencies>
+    <dependency>
+      <groupId>io.rowlock</groupId>
+      <artifactId>rowlock-core</artifactId>
+    </dependency>
+  </dependencies>
+</project>

@@ -1,0 +1,112 @@
+package io.rowlock.broker.lag;
+
+import io.rowlock.broker.alert.AlertSink;
+import io.rowlock.broker.api.AuthorizationRule;
+import io.rowlock.broker.assembly.ApiRegistry;
+import io.rowlock.broker.assembly.BrokerContext;
+import io.rowlock.broker.assembly.FeatureAssembly;
+import io.rowlock.broker.assembly.PartitionServices;
+import io.rowlock.broker.consumer.ConsumerStore;
+import io.rowlock.broker.metrics.MetricSink;
+import io.rowlock.broker.outbox.OutboxRelay;
+import io.rowlock.protocol.ApiKey;
+import io.rowlock.protocol.message.DescribeConsumersRequest;
+import io.rowlock.protocol.message.DescribeConsumersResponse;
+import java.util.concurrent.Executor;
+
+/** The survey of all kinds of consumers, and the retention that waits for them. */
+public final class ConsumerAssembly implements FeatureAssembly {
+
+    private final BrokerContext node;
+    private final ConsumerSurvey survey;
+    private final ConsumerMonitor monitor;
+    private final HoldRelease release;
+    private final RetentionHolds holds;
+    private final OvertakenFetches overtaken;
+    private final DeadLetterMonitor deadLetters;
+    private final DroppedQueueRecords dropped;
+
+    public ConsumerAssembly(BrokerContext node, ConsumerStore store) {
+        this.node = node;
+        Executor readers = node.threads().readers();
+        OffsetInspector inspector = new OffsetInspector(node.partitions(), readers, node.clock());
+        node.peers().serve(ApiKey.INSPECT_OFFSETS, inspector);
+        this.survey = new ConsumerSurvey(
+                store,
+                new ProgressReader(store, node.clock(), node.scheduler()),
+                node.peers(),
+                node::image,
+                node.settings(),
+                node.clock(),
+                readers);
+        this.monitor = new ConsumerMonitor(node.id(), survey, node.access(), node.scheduler());
+        PartitionServices services = node.partitionServices();
+        this.release = new HoldRelease(
+                node.id(),
+                node.partitions(),
+                services.diskReserve(),
+                survey,
+                services.retention()::makeRoom,
+                node.scheduler());
+        this.holds = new RetentionHolds(node.partitions(), inspector, release, survey, node.scheduler());
+        services.retention().prepareRoundsWith(holds::refresh);
+        this.overtaken = new OvertakenFetches(node.partitions(), survey, node.access());
+        this.dropped = new DroppedQueueRecords(node.access(), node.clock(), node.scheduler());
+        this.deadLetters = new DeadLetterMonitor(node.partitions(), inspector, survey, node.scheduler());
+    }
+
+    /** Makes later surveys read the consumers in a relay's database. */
+    public void addSource(String name, OutboxRelay relay) {
+        survey.reader().addSource(name, relay);
+    }
+
+    public DroppedQueueRecords droppedQueueRecords() {
+        return dropped;
+    }
+
+    public RetentionHolds holds() {
+        return holds;
+    }
+
+    public OvertakenFetches overtakenFetches() {
+        return overtaken;
+    }
+
+    @Override
+    public void start() {
+        node.metadata().addListener((before, now, change) -> holds.onChanged(change.topics()));
+        monitor.start();
+    }
+
+    public void watchDeadLetters() {
+        deadLetters.start();
+    }
+
+    @Override
+    public void serve(ApiRegistry apis) {
+        apis.<DescribeConsumersRequest, DescribeConsumersResponse>serve(
+                ApiKey.DESCRIBE_CONSUMERS,
+                AuthorizationRule.inHandler(),
+                new DescribeConsumersHandler(survey, node.scheduler()));
+    }
+
+    @Override
+    public void read(MetricSink sink) {
+        monitor.read(sink);
+    }
+
+    @Override
+    public void report(AlertSink alerts) {
+        monitor.report(alerts);
+        deadLetters.report(alerts);
+    }
+
+    @Override
+    public void stop() {
+        monitor.stop();
+        holds.stop();
+        release.stop();
+        deadLetters.stop();
+        dropped.stop();
+    }
+}

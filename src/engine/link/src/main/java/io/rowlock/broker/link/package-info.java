@@ -1,0 +1,5 @@
+/** Connects cluster links to a broker. */
+@NullMarked
+package io.rowlock.broker.link;
+
+import org.jspecify.annotations.NullMarked;

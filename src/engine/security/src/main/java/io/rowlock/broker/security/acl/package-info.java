@@ -1,5 +1,0 @@
-/** Access control lists: how they are stored, and the decisions that follow from them. */
-@NullMarked
-package io.rowlock.broker.security.acl;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Client quotas: the stored limits, and the token buckets with which each node enforces them. */
-@NullMarked
-package io.rowlock.broker.security.quota;
-
-import org.jspecify.annotations.NullMarked;
