@@ -95,7 +95,7 @@ public final class NodeStats {
         alerts = alerts.andThen(other);
     }
 
-    /** Fails if the node does not respond, or may be too old for the request. */
+    /** Fails if the node does not respond. */
     public CompletionStage<Reading> read(int node, List<Metric> metrics) {
         return send(node, request(metrics));
     }
