@@ -89,6 +89,10 @@ public final class TestDatabase {
                 "UPDATE rowlock.committed_offset SET committed_at = committed_at - ?, expires_at = expires_at - ?,"
                         + " copied_at = copied_at - ?");
         age(dataSource, time, "UPDATE rowlock.pending_offset SET accepted_at = accepted_at - ?");
+        age(
+                dataSource,
+                time,
+                "UPDATE rowlock.former_reader SET deleted_at = deleted_at - ?, committed_at = committed_at - ?");
     }
 
     private static void age(DataSource dataSource, Duration time, String update) {

@@ -1,6 +1,7 @@
 package io.rowlock.store.group;
 
 import io.rowlock.broker.cluster.image.PartitionId;
+import io.rowlock.broker.config.broker.OffsetRetention;
 import io.rowlock.broker.coordinator.store.group.LibraryOffsets;
 import io.rowlock.store.jdbc.Sql;
 import java.util.Collection;
@@ -101,7 +102,9 @@ public final class FirstOffsetRows {
     }
 
     static void purge(Sql sql) {
-        sql.update("DELETE FROM rowlock.former_reader WHERE deleted_at < clock_timestamp() - interval '30 days'");
+        sql.update(
+                "DELETE FROM rowlock.former_reader WHERE deleted_at < clock_timestamp() - ? * interval '1 millisecond'",
+                OffsetRetention.FORMER_READERS.toMillis());
     }
 
     private static Sql.Parameters columns(Map<PartitionId, Long> offsets) {

@@ -2,12 +2,9 @@ package io.rowlock.broker.coordinator.memory;
 
 import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.cluster.memory.InMemoryMetadataStore;
-import io.rowlock.broker.cluster.rules.RollbackCheck;
 import io.rowlock.broker.cluster.undo.SavedOffset;
 import io.rowlock.broker.config.broker.OffsetRetention;
-import io.rowlock.broker.config.topic.RetentionConsumers;
 import io.rowlock.broker.consumer.ConsumerStore;
-import io.rowlock.broker.consumer.TemporaryGroups;
 import io.rowlock.broker.coordinator.store.CoordinatorStore;
 import io.rowlock.broker.coordinator.store.WriteValidator;
 import io.rowlock.broker.coordinator.store.group.CommittedOffset;
@@ -31,21 +28,18 @@ import io.rowlock.broker.coordinator.store.transaction.PendingOffset;
 import io.rowlock.broker.coordinator.store.transaction.TransactionSnapshot;
 import io.rowlock.broker.coordinator.store.transaction.TransactionStore;
 import io.rowlock.ports.Clock;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
-import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -67,24 +61,19 @@ public final class InMemoryCoordinatorStore implements CoordinatorStore {
             List<PendingOffset> pending,
             long lastEpoch) {}
 
-    private record Slot(int nodeId, long brokerEpoch, SlotGrant grant) {}
-
-    private record Group(StoredGroup snapshot, long phaseSinceNanos, long createdAtNanos, boolean isReused) {}
-
     private final InMemoryMetadataStore metadata;
     private final Clock clock;
     /** The wall-clock time at monotonic time 0. It is read once, so that each scan reports the same time for a commit. */
     private final long wallMillisAtZero;
 
-    private final Map<Integer, Slot> slots = new HashMap<>();
-    private final Map<String, Group> groups = new TreeMap<>();
+    private final InMemorySlots slots;
+    private final Map<String, GroupRow> groups = new TreeMap<>();
     private final Map<String, Map<OffsetKey, StoredOffset>> offsets = new HashMap<>();
     private final InMemoryTransactionStore transactions;
     private final InMemoryShareStateStore shares = new InMemoryShareStateStore(this);
     private final InMemoryConsumerStore consumers = new InMemoryConsumerStore(this);
-    private final InMemoryFirstOffsets firstOffsets = new InMemoryFirstOffsets(this);
-    private int slotCount = CoordinatorSlots.COUNT;
-    private long lastEpoch;
+    private final InMemoryFirstOffsets firstOffsets;
+    private final InMemoryOffsetCopies copies;
     /** The floor at the previous call. A higher one shows a new timeline. */
     private long producerIdFloor;
 
@@ -93,7 +82,10 @@ public final class InMemoryCoordinatorStore implements CoordinatorStore {
         this.metadata = metadata;
         this.clock = clock;
         this.wallMillisAtZero = clock.wallMillis() - TimeUnit.NANOSECONDS.toMillis(clock.monotonicNanos());
+        this.slots = new InMemorySlots(metadata);
         this.transactions = new InMemoryTransactionStore(this, metadata, clock);
+        this.firstOffsets = new InMemoryFirstOffsets(this, clock);
+        this.copies = new InMemoryOffsetCopies(this, transactions, clock);
     }
 
     /** Copies this store and its metadata store. Running the result restores both. */
@@ -112,8 +104,7 @@ public final class InMemoryCoordinatorStore implements CoordinatorStore {
     }
 
     private void copyFrom(InMemoryCoordinatorStore other) {
-        slots.clear();
-        slots.putAll(other.slots);
+        slots.copyFrom(other.slots);
         groups.clear();
         groups.putAll(other.groups);
         offsets.clear();
@@ -122,8 +113,6 @@ public final class InMemoryCoordinatorStore implements CoordinatorStore {
         shares.copyFrom(other.shares);
         consumers.copyFrom(other.consumers);
         firstOffsets.copyFrom(other.firstOffsets);
-        slotCount = other.slotCount;
-        lastEpoch = other.lastEpoch;
         producerIdFloor = other.producerIdFloor;
     }
 
@@ -131,9 +120,7 @@ public final class InMemoryCoordinatorStore implements CoordinatorStore {
     private void followTimeline() {
         long floor = metadata.producerIdFloor();
         if (floor > producerIdFloor) {
-            lastEpoch += RollbackCheck.MARGIN;
-            Slot free = new Slot(SlotHolder.NO_NODE, 0, new SlotGrant(lastEpoch, lastEpoch));
-            CoordinatorSlots.all(slotCount).forEach(number -> slots.put(number, free));
+            slots.onTimelineStarted();
             transactions.onTimelineStarted();
         }
         producerIdFloor = floor;
@@ -169,7 +156,7 @@ public final class InMemoryCoordinatorStore implements CoordinatorStore {
                     .filter(stored -> hasTopic(stored.offset().topicId()))
                     .forEach(stored -> all.add(stored.export(id)));
         }
-        return new Contents(all, transactions.all(), transactions.pending().toList(), lastEpoch);
+        return new Contents(all, transactions.all(), transactions.pending().toList(), slots.lastEpoch());
     }
 
     /** Fills a new store. */
@@ -177,7 +164,7 @@ public final class InMemoryCoordinatorStore implements CoordinatorStore {
         contents.offsets()
                 .forEach(commit -> storeOffset(commit.key(), StoredOffset.imported(commit, clock.monotonicNanos())));
         transactions.restore(contents.transactions(), contents.pending());
-        lastEpoch = contents.lastEpoch();
+        slots.continueAfter(contents.lastEpoch());
     }
 
     @Override
@@ -191,11 +178,16 @@ public final class InMemoryCoordinatorStore implements CoordinatorStore {
     }
 
     Stream<StoredGroup> storedGroups() {
-        return groups.values().stream().map(Group::snapshot);
+        return groups.values().stream().map(GroupRow::snapshot);
     }
 
     Collection<StoredOffset> offsetsOf(String groupId) {
         return offsets.getOrDefault(groupId, Map.of()).values();
+    }
+
+    @Nullable
+    StoredOffset offset(OffsetKey key) {
+        return offsets.getOrDefault(key.groupId(), Map.of()).get(key);
     }
 
     long committedAtMillis(StoredOffset offset) {
@@ -214,89 +206,34 @@ public final class InMemoryCoordinatorStore implements CoordinatorStore {
 
     @Override
     public CompletionStage<List<SlotHolder>> slotHolders() {
-        return inTransaction(
-                () -> CoordinatorSlots.all(slotCount).mapToObj(this::holder).toList());
+        return inTransaction(slots::holders);
     }
 
     @Override
     public CompletionStage<Void> splitSlots(int count) {
-        return inTransaction(() -> count > slotCount && split(count)).thenAccept(split -> {});
-    }
-
-    private boolean split(int count) {
-        List<SlotHolder> before =
-                CoordinatorSlots.all(slotCount).mapToObj(this::holder).toList();
-        lastEpoch++;
-        slots.clear();
-        slotCount = count;
-        CoordinatorSlots.all(count).forEach(number -> {
-            SlotHolder parent = before.get(number % before.size());
-            slots.put(number, new Slot(parent.nodeId(), parent.brokerEpoch(), new SlotGrant(lastEpoch, lastEpoch)));
-        });
-        return true;
-    }
-
-    private SlotHolder holder(int number) {
-        Slot slot = slots.get(number);
-        if (slot == null) {
-            return new SlotHolder(SlotHolder.NO_NODE, 0, 0, false);
-        }
-        boolean leaseExpired = slot.nodeId() != SlotHolder.NO_NODE && !metadata.isAlive(slot.nodeId());
-        return new SlotHolder(slot.nodeId(), slot.brokerEpoch(), slot.grant().epoch(), leaseExpired);
+        return inTransaction(() -> slots.split(count)).thenAccept(split -> {});
     }
 
     @Override
     public CompletionStage<Map<Integer, SlotGrant>> acquireSlots(int nodeId, long brokerEpoch) {
-        return inTransaction(
-                () -> take(nodeId, brokerEpoch, number -> holder(number).nodeId() == nodeId));
+        return inTransaction(() -> slots.acquire(nodeId, brokerEpoch));
     }
 
     @Override
     public CompletionStage<Map<Integer, SlotGrant>> takeSlots(
             int nodeId, long brokerEpoch, Map<Integer, Long> seen, boolean waitForLocks) {
-        return inTransaction(() -> take(
-                nodeId,
-                brokerEpoch,
-                number -> Objects.equals(seen.get(number), holder(number).epoch())));
-    }
-
-    private Map<Integer, SlotGrant> take(int nodeId, long brokerEpoch, IntPredicate wanted) {
-        Map<Integer, SlotGrant> taken = new HashMap<>();
-        if (!metadata.isCurrent(nodeId, brokerEpoch)) {
-            return taken;
-        }
-        for (int number : CoordinatorSlots.all(slotCount).toArray()) {
-            if (wanted.test(number)) {
-                Slot slot = slots.get(number);
-                lastEpoch++;
-                long since = slot != null && slot.nodeId() == nodeId && slot.brokerEpoch() == brokerEpoch
-                        ? slot.grant().since()
-                        : lastEpoch;
-                SlotGrant grant = new SlotGrant(lastEpoch, since);
-                slots.put(number, new Slot(nodeId, brokerEpoch, grant));
-                taken.put(number, grant);
-            }
-        }
-        return taken;
+        return inTransaction(() -> slots.takeSeen(nodeId, brokerEpoch, seen));
     }
 
     @Override
     public CompletionStage<Set<Integer>> releaseSlots(Map<Integer, Long> held) {
-        return inTransaction(() -> {
-            Set<Integer> released = new HashSet<>(held.keySet());
-            released.removeAll(lost(held));
-            for (int number : released) {
-                lastEpoch++;
-                slots.put(number, new Slot(SlotHolder.NO_NODE, 0, new SlotGrant(lastEpoch, lastEpoch)));
-            }
-            return released;
-        });
+        return inTransaction(() -> slots.release(held));
     }
 
     @Override
     public CompletionStage<List<StoredGroup>> loadGroups(Set<Integer> wanted) {
         return inTransaction(() -> groups.values().stream()
-                .map(Group::snapshot)
+                .map(GroupRow::snapshot)
                 .filter(group -> wanted.contains(CoordinatorSlots.of(group.groupId(), wanted)))
                 .toList());
     }
@@ -316,7 +253,7 @@ public final class InMemoryCoordinatorStore implements CoordinatorStore {
     }
 
     void put(GroupWrite write) {
-        Group before = groups.get(write.groupId());
+        GroupRow before = groups.get(write.groupId());
         StoredGroup group = write instanceof EpochGroupWrite changes
                 ? changes.applyTo(before == null ? null : before.snapshot())
                 : (GroupSnapshot) write;
@@ -324,10 +261,10 @@ public final class InMemoryCoordinatorStore implements CoordinatorStore {
                 ? before.phaseSinceNanos()
                 : clock.monotonicNanos();
         long createdAt = before == null ? since : before.createdAtNanos();
-        groups.put(group.groupId(), new Group(group, since, createdAt, before != null && isReused(before, group)));
+        groups.put(group.groupId(), new GroupRow(group, since, createdAt, before != null && isReused(before, group)));
     }
 
-    private boolean isReused(Group before, StoredGroup next) {
+    private boolean isReused(GroupRow before, StoredGroup next) {
         StoredGroup last = before.snapshot();
         int generation =
                 last instanceof EpochGroupSnapshot epochs ? epochs.groupEpoch() : ((GroupSnapshot) last).generation();
@@ -337,7 +274,7 @@ public final class InMemoryCoordinatorStore implements CoordinatorStore {
     }
 
     boolean isReused(String groupId) {
-        Group group = groups.get(groupId);
+        GroupRow group = groups.get(groupId);
         return group != null && group.isReused();
     }
 
@@ -361,49 +298,19 @@ public final class InMemoryCoordinatorStore implements CoordinatorStore {
     }
 
     @Override
-    public CompletionStage<OffsetCopy.Result> copyOffsets(Map<Integer, Long> held, List<OffsetCopy> copies) {
+    public CompletionStage<OffsetCopy.Result> copyOffsets(Map<Integer, Long> held, List<OffsetCopy> given) {
         return inTransaction(() -> {
-            copies.forEach(copy -> WriteValidator.checkGroup(held, copy.groupId()));
+            given.forEach(copy -> WriteValidator.checkGroup(held, copy.groupId()));
             Set<Integer> lost = lost(held);
             List<OffsetCopy.Outcome> outcomes = new ArrayList<>();
-            for (OffsetCopy copy : copies) {
+            for (OffsetCopy copy : given) {
                 outcomes.add(
                         lost.contains(CoordinatorSlots.of(copy.groupId(), lost))
                                 ? OffsetCopy.Outcome.STALE
-                                : copy(copy));
+                                : copies.store(copy));
             }
             return new OffsetCopy.Result(lost, outcomes);
         });
-    }
-
-    private OffsetCopy.Outcome copy(OffsetCopy copy) {
-        Map<OffsetKey, StoredOffset> stored = offsets.getOrDefault(copy.groupId(), Map.of());
-        Set<UUID> topics = new HashSet<>();
-        copy.offsets().forEach(commit -> topics.add(commit.key().topicId()));
-        topics.removeIf(topic -> !hasTopic(topic));
-        if (stored.values().stream()
-                        .anyMatch(each -> topics.contains(each.offset().topicId()) && !isReplaceable(each, copy))
-                || transactions
-                        .pendingOf(copy.groupId())
-                        .anyMatch(pending -> topics.contains(pending.key().topicId()))) {
-            return OffsetCopy.Outcome.COMMITTED_LOCALLY;
-        }
-        if (copy.offsets().stream()
-                .filter(commit -> topics.contains(commit.key().topicId()))
-                .map(commit -> stored.get(commit.key()))
-                .anyMatch(before -> before != null && before.wasReadAfter(copy.readAtMillis()))) {
-            return OffsetCopy.Outcome.STALE;
-        }
-        copy.offsets()
-                .forEach(commit -> storeOffset(
-                        commit.key(), StoredOffset.copied(commit, clock.monotonicNanos(), copy.readAtMillis())));
-        return OffsetCopy.Outcome.STORED;
-    }
-
-    private boolean isReplaceable(StoredOffset stored, OffsetCopy copy) {
-        long failback = copy.replacesBeforeMillis(stored.offset().topicId());
-        Duration age = Duration.ofNanos(clock.monotonicNanos() - stored.committedAtNanos());
-        return stored.isCopied() || (failback >= 0 && clock.wallMillis() - age.toMillis() < failback);
     }
 
     void createIfAbsent(String groupId) {
@@ -426,7 +333,7 @@ public final class InMemoryCoordinatorStore implements CoordinatorStore {
         return storeOffset(commit.key(), StoredOffset.committed(commit, acceptedAtNanos));
     }
 
-    private boolean storeOffset(OffsetKey key, StoredOffset offset) {
+    boolean storeOffset(OffsetKey key, StoredOffset offset) {
         createIfAbsent(key.groupId());
         if (!hasTopic(key.topicId())) {
             return false;
@@ -501,23 +408,26 @@ public final class InMemoryCoordinatorStore implements CoordinatorStore {
     @Override
     public CompletionStage<Set<String>> expireOffsets(Map<Integer, Long> held, OffsetRetention retention) {
         return inTransaction(() -> {
+            firstOffsets.forgetOldReaders();
             Set<Integer> lost = lost(held);
             Set<String> deleted = new HashSet<>();
-            for (Group group : List.copyOf(groups.values())) {
+            for (GroupRow group : List.copyOf(groups.values())) {
                 String id = group.snapshot().groupId();
                 int slot = CoordinatorSlots.of(id, held.keySet());
                 if (!held.containsKey(slot) || lost.contains(slot)) {
                     continue;
                 }
                 Map<OffsetKey, StoredOffset> ofGroup = offsets.getOrDefault(id, new HashMap<>());
-                Duration time = retentionOf(group, retention);
-                ofGroup.entrySet()
-                        .removeIf(each ->
-                                hasExpired(group, each.getValue(), time) && !transactions.hasPending(each.getKey()));
-                if (ofGroup.isEmpty()
-                        && group.snapshot().isEmpty()
-                        && group.snapshot().type() != GroupType.SHARE
-                        && transactions.pendingOf(id).findAny().isEmpty()) {
+                // PostgreSQL deletes these together with their topic, so they do not count as a use of the group.
+                ofGroup.keySet().removeIf(key -> !hasTopic(key.topicId()));
+                OffsetExpiry expiry = OffsetExpiry.of(group, ofGroup.values(), retention, clock.monotonicNanos());
+                ofGroup.entrySet().removeIf(each -> {
+                    TopicInfo topic = topic(each.getKey().topicId());
+                    return topic != null
+                            && expiry.hasExpired(each.getValue(), topic)
+                            && !transactions.hasPending(each.getKey());
+                });
+                if (ofGroup.isEmpty() && isUnused(group.snapshot())) {
                     groups.remove(id);
                     offsets.remove(id);
                     deleted.add(id);
@@ -527,49 +437,16 @@ public final class InMemoryCoordinatorStore implements CoordinatorStore {
         });
     }
 
-    private Duration retentionOf(Group group, OffsetRetention retention) {
-        String id = group.snapshot().groupId();
-        long lastUse = offsetsOf(id).stream()
-                .mapToLong(StoredOffset::committedAtNanos)
-                .reduce(group.phaseSinceNanos(), Math::max);
-        boolean hasLivedLong =
-                Duration.ofNanos(lastUse - group.createdAtNanos()).compareTo(retention.temporary()) >= 0;
-        return TemporaryGroups.isTemporary(id, group.isReused() || hasLivedLong)
-                ? retention.temporary()
-                : retention.permanent();
-    }
-
-    private boolean hasExpired(Group group, StoredOffset stored, Duration nodesRetention) {
-        TopicInfo topic = topic(stored.offset().topicId());
-        if (topic == null) {
-            return true;
-        }
-        if (RetentionConsumers.of(topic.configs()).includes(group.snapshot().groupId())) {
-            return false;
-        }
-        Duration retention = stored.retentionOr(nodesRetention);
-
-        StoredGroup snapshot = group.snapshot();
-        Set<String> subscribed = snapshot.subscribedTopics();
-        return hasElapsed(stored.committedAtNanos(), retention)
-                && (snapshot.isEmpty()
-                        ? snapshot.protocolType() == null || hasElapsed(group.phaseSinceNanos(), retention)
-                        : snapshot.isStable() && subscribed != null && !subscribed.contains(topic.name()));
-    }
-
-    private boolean hasElapsed(long sinceNanos, Duration time) {
-        return Duration.ofNanos(clock.monotonicNanos() - sinceNanos).compareTo(time) >= 0;
+    /** Whether nothing keeps a group that has no offsets. */
+    private boolean isUnused(StoredGroup group) {
+        return group.isEmpty()
+                && group.type() != GroupType.SHARE
+                && transactions.pendingOf(group.groupId()).findAny().isEmpty()
+                && !firstOffsets.isFormerReader(group.groupId());
     }
 
     Set<Integer> lost(Map<Integer, Long> held) {
-        Set<Integer> lost = new HashSet<>();
-        held.forEach((number, epoch) -> {
-            Slot slot = slots.get(number);
-            if (slot == null || slot.grant().epoch() != epoch) {
-                lost.add(number);
-            }
-        });
-        return lost;
+        return slots.lost(held);
     }
 
     /** Runs a transaction with exclusive access to the state. */

@@ -7,13 +7,11 @@ import static io.rowlock.broker.coordinator.store.GroupStoreFixture.member;
 import static io.rowlock.broker.coordinator.store.GroupStoreFixture.stable;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rowlock.broker.cluster.store.NewPartitions;
 import io.rowlock.broker.config.broker.OffsetRetention;
 import io.rowlock.broker.coordinator.store.group.CommittedOffset;
 import io.rowlock.broker.coordinator.store.group.CommittedOffsetQuery;
 import io.rowlock.broker.coordinator.store.group.GroupSnapshot;
 import io.rowlock.broker.coordinator.store.group.GroupStore;
-import io.rowlock.broker.coordinator.store.group.LibraryOffsets;
 import io.rowlock.broker.coordinator.store.group.OffsetCommit;
 import io.rowlock.broker.coordinator.store.group.OffsetKey;
 import io.rowlock.broker.coordinator.store.group.OffsetPage;
@@ -29,7 +27,6 @@ import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Committing, fetching and deleting offsets. */
@@ -252,47 +249,5 @@ public interface CommittedOffsetContract extends GroupStoreFixture {
         assertThat(lost(groups().commitOffsets(held, List.of(same)))).contains(CoordinatorSlots.of("g"));
         Wait.result(groups().commitOffsets(held(), List.of(same)));
         assertThat(offsetsOf("g")).containsExactly(committed(topic, 0, 7));
-    }
-
-    @Test
-    default void anAddedPartitionGetsAnOffsetForEachGroupOfItsTopic() {
-        UUID topic = topic("t");
-        UUID other = topic("other");
-        Wait.result(groups().commitOffsets(
-                        held(),
-                        List.of(
-                                commit("stock", topic, 0, 5),
-                                commit("elsewhere", other, 0, 5),
-                                new OffsetCommit(new OffsetKey("sql", topic, 0), 5, 0, LibraryOffsets.SQL, null))));
-
-        Wait.result(metadata()
-                .addPartitions(List.of(
-                        new NewPartitions(topic, 1, List.of(List.of(1))).withOffsets(),
-                        new NewPartitions(other, 1, List.of(List.of(1))))));
-
-        assertThat(offsetsOf("stock"))
-                .containsExactlyInAnyOrder(committed(topic, 0, 5), new CommittedOffset(topic, 1, 0, -1, ""));
-        assertThat(offsetsOf("sql")).contains(new CommittedOffset(topic, 1, 0, -1, LibraryOffsets.SQL));
-        assertThat(offsetsOf("elsewhere")).hasSize(1);
-    }
-
-    @Test
-    default void aLibrarysGroupStartsAtTheBeginningOfARecreatedTopic() {
-        UUID topic = topic("t");
-        Map<Integer, Long> held = held();
-        Wait.result(groups().commitOffsets(
-                        held,
-                        Stream.of("sql", "deleted")
-                                .map(group -> new OffsetCommit(
-                                        new OffsetKey(group, topic, 0), 5, 0, LibraryOffsets.SQL, null))
-                                .toList()));
-
-        Wait.result(metadata().deleteTopics(List.of(topic)));
-        Wait.result(groups().deleteGroups(held, Set.of("deleted")));
-        Wait.result(groups().expireOffsets(held, OffsetRetention.of(Duration.ofDays(1))));
-        UUID next = topic("t");
-
-        assertThat(offsetsOf("sql")).contains(new CommittedOffset(next, 0, 0, -1, LibraryOffsets.SQL));
-        assertThat(offsetsOf("deleted")).isEmpty();
     }
 }

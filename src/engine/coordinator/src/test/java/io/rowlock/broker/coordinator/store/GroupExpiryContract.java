@@ -8,8 +8,10 @@ import static io.rowlock.broker.coordinator.store.GroupStoreFixture.member;
 import static io.rowlock.broker.coordinator.store.GroupStoreFixture.stable;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rowlock.broker.cluster.store.NewTopic;
 import io.rowlock.broker.config.BrokerSettings;
 import io.rowlock.broker.config.broker.OffsetRetention;
+import io.rowlock.broker.config.topic.RetentionConsumers;
 import io.rowlock.broker.coordinator.store.group.ClassicGroupState;
 import io.rowlock.broker.coordinator.store.group.CommittedOffset;
 import io.rowlock.broker.coordinator.store.group.EpochGroupSnapshot;
@@ -287,6 +289,66 @@ public interface GroupExpiryContract extends GroupStoreFixture {
         elapse(Duration.ofDays(8));
 
         assertThat(expireByDefault(held)).containsExactly(once);
+    }
+
+    @Test
+    default void aCommitInADeletedTopicDoesNotMakeAGroupPermanent() {
+        UUID kept = topic("kept");
+        UUID deleted = topic("deleted");
+        Map<Integer, Long> held = held();
+        Wait.result(groups().commitOffsets(held, List.of(commit(GENERATED, kept, 0, 1))));
+        elapse(Duration.ofDays(8));
+        Wait.result(groups().commitOffsets(held, List.of(commit(GENERATED, deleted, 0, 1))));
+        Wait.result(metadata().deleteTopics(List.of(deleted)));
+
+        assertThat(expireByDefault(held)).containsExactly(GENERATED);
+    }
+
+    @Test
+    default void eachOffsetOfALibraryExpiresByItsOwnCommit() {
+        UUID topic = topic("t");
+        Map<Integer, Long> held = held();
+        Wait.result(groups().commitOffsets(held, List.of(commit("g", topic, 0, 1))));
+        elapse(Duration.ofDays(366));
+        Wait.result(groups().commitOffsets(
+                        held,
+                        List.of(new OffsetCommit(new OffsetKey("g", topic, 1), 5, 0, LibraryOffsets.KEEP, null))));
+
+        assertThat(expireByDefault(held)).isEmpty();
+        assertThat(offsetsOf("g")).extracting(CommittedOffset::partition).containsExactly(1);
+    }
+
+    @Test
+    default void theYearOfALibrarysOffsetCountsFromItsLastMember() {
+        UUID topic = topic("t");
+        Map<Integer, Long> held = held();
+        Wait.result(groups().writeGroups(held, List.of(stable("g", Set.of("t"), member("m", null)))));
+        Wait.result(groups().commitOffsets(
+                        held,
+                        List.of(new OffsetCommit(new OffsetKey("g", topic, 0), 5, 0, LibraryOffsets.KEEP, null))));
+        elapse(Duration.ofDays(300));
+        Wait.result(groups().writeGroups(held, List.of(emptied("g"))));
+
+        elapse(Duration.ofDays(364));
+        assertThat(expireByDefault(held)).isEmpty();
+        elapse(Duration.ofDays(2));
+        assertThat(expireByDefault(held)).containsExactly("g");
+    }
+
+    @Test
+    default void theConsumersThatATopicNamesKeepTheirOffsets() {
+        UUID topic = UUID.randomUUID();
+        Map<Integer, Long> held = held();
+        Map<String, String> configs = Map.of(RetentionConsumers.NAMES, "billing,audit-*");
+        Wait.result(metadata().createTopics(List.of(new NewTopic(topic, "t", false, List.of(List.of(1)), configs))));
+        Wait.result(groups().commitOffsets(
+                        held,
+                        Stream.of("billing", "billing-2", "audit-2", "audit")
+                                .map(group -> commit(group, topic, 0, 1))
+                                .toList()));
+        elapse(Duration.ofDays(366));
+
+        assertThat(expireByDefault(held)).containsExactlyInAnyOrder("billing-2", "audit");
     }
 
     @Test

@@ -9,5 +9,6 @@ public interface GroupStoreContract
                 GroupStateContract,
                 CommittedOffsetContract,
                 CopiedOffsetContract,
+                FirstOffsetContract,
                 GroupExpiryContract,
                 PendingOffsetExpiryContract {}

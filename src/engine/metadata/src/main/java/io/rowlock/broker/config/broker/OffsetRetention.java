@@ -10,6 +10,9 @@ import java.time.Duration;
  */
 public record OffsetRetention(Duration permanent, Duration temporary) {
 
+    /** How long the groups of a deleted topic are remembered, so that they start at the beginning of a new topic with its name. */
+    public static final Duration FORMER_READERS = Duration.ofDays(30);
+
     private static final Duration TEMPORARY_DEFAULT = Duration.ofDays(7);
 
     /** The same time for all groups. */
