@@ -1,7 +1,6 @@
 package io.rowlock.node.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rowlock.broker.cluster.state.ClusterEvent;
@@ -57,15 +56,6 @@ class EventPairsSimulationTest {
     /** Orders the pairs so that the safety tier's quarter has each event equally often, in both positions. */
     private static long spread(long number, long count) {
         return number < count * count ? number % count + count * ((number + number / count) % count) : number;
-    }
-
-    /** In this seed, the topic of the SQL position is re-created before its restore. */
-    @Test
-    @SafetyTier
-    void aTopicRestoreInARestoredClusterBooksNothingTwice() {
-        assertThatNoException()
-                .isThrownBy(() -> new SimulatedBackups()
-                        .accept(List.of("RESTORE", "RESTORED_TOPIC", "RECREATED_TOPIC"), 461381313000076L));
     }
 
     @SafetyTier

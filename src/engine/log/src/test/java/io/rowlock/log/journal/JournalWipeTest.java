@@ -38,6 +38,31 @@ class JournalWipeTest {
         }
     }
 
+    @Test
+    void aWipeEndsAfterAFullDiskLeftOneJournalFile() throws IOException {
+        SimDisk disk = new SimDisk(1);
+        JournaledNode node = new JournaledNode(disk, ROOT, new SimRandom(1), 100);
+        PartitionLog log = node.open(0);
+        for (int appends = 0; appends < 10 && node.upkeep.isEmpty(); appends++) {
+            node.appendDurably(log, 100);
+        }
+        node.upkeep.remove(0).run();
+        disk.setCapacity(disk.usedBytes() + LITTLE_SPACE);
+        node.appendDurably(log, 100);
+        node.runUpkeep();
+        node.journal.beginWipe();
+        assertThat(node.journal.continueWipe()).isFalse();
+        node.runUpkeep();
+        assertThat(JournalReader.list(disk, ROOT.resolve("journal"))).hasSize(1);
+
+        disk.setCapacity(Long.MAX_VALUE);
+
+        for (int round = 0; !node.journal.continueWipe(); round++) {
+            assertThat(round).isLessThan(ROUNDS_MAX);
+            node.runUpkeep();
+        }
+    }
+
     private static JournaledNode afterRandomUse(SimDisk disk, SimRandom random) throws IOException {
         JournaledNode node = new JournaledNode(disk, ROOT, random, 100);
         PartitionLog log = node.open(0);

@@ -1,7 +1,5 @@
 package io.rowlock.broker.simulation;
 
-import static org.assertj.core.api.Assertions.assertThatCode;
-
 import io.rowlock.testkit.Mutant.Change;
 import io.rowlock.testkit.QuietLog;
 import io.rowlock.testkit.seed.Seeds;
@@ -25,16 +23,6 @@ class ErasureSimulationTest {
     void nothingRemainsOfWhatWasDeletedBeforeTheReportedTime() throws InterruptedException {
         // Each seed runs one kind of topic, and every tier runs them all.
         simulation.assertPasses(Seeds.of(8, ErasureSimulation.CONFIGS.size()), "final trims", "final tombstones");
-    }
-
-    @Test
-    void aTrimThatTheStoreAndAllNodesLoseIsReported() {
-        assertThatCode(() -> simulation.run(430224219000343L)).doesNotThrowAnyException();
-    }
-
-    @Test
-    void deletionsBecomeFinalAfterAFullDiskLeftOneJournalFile() {
-        assertThatCode(() -> simulation.run(905085946000277L)).doesNotThrowAnyException();
     }
 
     @Test

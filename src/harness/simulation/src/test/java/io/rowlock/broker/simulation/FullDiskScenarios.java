@@ -5,6 +5,7 @@ import io.netty.buffer.Unpooled;
 import io.rowlock.broker.alert.AlertKind;
 import io.rowlock.broker.cluster.image.PartitionInfo;
 import io.rowlock.broker.cluster.store.NewTopic;
+import io.rowlock.broker.partition.storage.LogSnapshot;
 import io.rowlock.protocol.ApiKey;
 import io.rowlock.protocol.BufferRecords;
 import io.rowlock.protocol.message.DeleteRecordsResponse;
@@ -60,7 +61,7 @@ public final class FullDiskScenarios extends SeededSimulation {
         if (seed % 2 == 0) {
             bulk.expire();
         } else {
-            bulk.trim();
+            bulk.trim(-1);
         }
         test.within(
                 20,
@@ -75,6 +76,32 @@ public final class FullDiskScenarios extends SeededSimulation {
         return test.finish();
     }
 
+    /** Fills all disks, and requires that a trim inside the only segment makes room. Returns how many records each replica has left. */
+    public static List<Long> trimAllButTwoRecords() {
+        ObservedCluster test = new ObservedCluster(0, 3, 2, MIB);
+        List<SimNode> nodes = test.cluster.nodes;
+        Bulk bulk = new Bulk(test);
+        nodes.forEach(node -> node.fillDisk(4 * MIB));
+        bulk.writeUntil(
+                "the disks fill up",
+                () -> nodes.stream()
+                        .noneMatch(node -> report(node, AlertKind.DISK_FULL).isEmpty()));
+        test.run(2);
+        bulk.trim(bulk.logOn(nodes.get(0)).endOffset() - 2);
+        test.within(
+                20,
+                "all nodes have room",
+                () -> nodes.stream()
+                        .allMatch(node -> report(node, AlertKind.DISK_FULL).isEmpty()));
+        test.require(
+                "the segment stays",
+                nodes.stream().allMatch(node -> bulk.logOn(node).firstSegmentOffset() == 0));
+        return nodes.stream()
+                .map(bulk::logOn)
+                .map(log -> log.endOffset() - log.startOffset())
+                .toList();
+    }
+
     private static String report(SimNode node, AlertKind kind) {
         return Objects.requireNonNull(node.run()).alerts().getOrDefault(kind, "");
     }
@@ -82,11 +109,12 @@ public final class FullDiskScenarios extends SeededSimulation {
     /** The topic that fills the disks, with a single segment. */
     private static final class Bulk {
         private final ObservedCluster test;
+        private final UUID id;
         private final SimClient client;
 
         Bulk(ObservedCluster test) {
             this.test = test;
-            UUID id = test.world.random.uuid();
+            id = test.world.random.uuid();
             int first = test.world.random.nextInt(3);
             Wait.result(test.world.store.createTopics(List.of(new NewTopic(
                     id,
@@ -101,6 +129,12 @@ public final class FullDiskScenarios extends SeededSimulation {
             return Objects.requireNonNull(test.cluster.image().topic(BULK))
                     .partitions()
                     .get(0);
+        }
+
+        LogSnapshot logOn(SimNode node) {
+            return Objects.requireNonNull(Objects.requireNonNull(node.run()).replica(id, 0))
+                    .view()
+                    .openLog();
         }
 
         void writeUntil(String what, BooleanSupplier condition) {
@@ -136,14 +170,14 @@ public final class FullDiskScenarios extends SeededSimulation {
                     response -> {});
         }
 
-        void trim() {
+        void trim(long before) {
             AtomicBoolean done = new AtomicBoolean();
             for (int attempt = 0; attempt < 7 && !done.get(); attempt++) {
                 client.ask(
                         partition().leader(),
                         ApiKey.DELETE_RECORDS,
                         2,
-                        SimSite.trimRequest(BULK, -1),
+                        SimSite.trimRequest(BULK, before),
                         response -> done.set(response instanceof DeleteRecordsResponse trimmed
                                 && trimmed.topics().get(0).partitions().get(0).errorCode() == 0));
                 test.run(3);

@@ -3,9 +3,12 @@ package io.rowlock.broker.cluster.store;
 import static io.rowlock.broker.cluster.store.MetadataStoreContract.TTL;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rowlock.broker.cluster.feature.Feature;
+import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.image.PartitionInfo;
+import io.rowlock.broker.cluster.loss.Loss;
 import io.rowlock.broker.cluster.membership.ReplicaNodes;
 import io.rowlock.broker.cluster.security.NodeSecurity;
 import io.rowlock.broker.cluster.store.IsrChange.Member;
@@ -20,6 +23,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * The part of the {@link RecoveryContract} in which the restore lost a reassignment.
@@ -187,6 +192,42 @@ public abstract class MovedReplicasContract<S extends MetadataStore & Leadership
         assertThat(now.targetReplicas()).containsExactly(1);
         assertThat(one.look(other).replicas()).containsExactly(1);
         assertThat(one.look(other).leader()).isEqualTo(1);
+    }
+
+    /** If the old disk was searched, its log of the partition was gone already. */
+    @ParameterizedTest
+    @CsvSource({"false, may have moved any partition", "true, all of them are empty"})
+    void aLossNamesThePartitionThatLostCommitsHadMovedToAReplacedDisk(boolean wasSearched, String cause) {
+        Node one = join(1);
+        Node two = join(2);
+        Wait.result(one.store.updateEntries(entries -> {
+            entries.update(
+                    FeatureLevels.FINALIZED, Map.of(List.of(Feature.RECOVERY.featureName()), List.of("1")), Set.of());
+            return true;
+        }));
+        PartitionId id = one.create(1);
+        Runnable restore = backUp();
+        move(one, id, two);
+        restore.run();
+        one.restart();
+        one.reportDirectories();
+        if (wasSearched) {
+            two.restart();
+            two.reportDirectories();
+        }
+
+        Wait.result(one.store.releaseLease(2, two.brokerEpoch));
+        Wait.result(one.store.register(new NodeRegistration(2, new UUID(7, 7), null, Map.of(), TTL)));
+        one.report(id, -1, 0);
+
+        String topic = Objects.requireNonNull(one.look().topic(id.topicId())).name();
+        assertThat(Loss.in(one.look()))
+                .filteredOn(loss -> loss.topic().equals(topic))
+                .singleElement()
+                .satisfies(loss -> {
+                    assertThat(loss.partitions()).containsExactly(0);
+                    assertThat(loss.message()).contains(cause);
+                });
     }
 
     @Test

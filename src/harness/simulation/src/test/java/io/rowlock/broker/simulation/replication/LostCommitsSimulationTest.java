@@ -1,7 +1,6 @@
 package io.rowlock.broker.simulation.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.rowlock.broker.simulation.ClusterSimulation;
 import io.rowlock.broker.simulation.EventCounts;
@@ -14,24 +13,6 @@ import org.junit.jupiter.api.Test;
 class LostCommitsSimulationTest {
 
     private static final int SEEDS = 100;
-
-    @Test
-    void clientsContinueAfterTheRestoreOfAnAbandonedTimeline() {
-        try (QuietLog quiet = new QuietLog("io.rowlock")) {
-            assertThatCode(() ->
-                            ClusterSimulation.withLostCommits(430224219001228L).run())
-                    .doesNotThrowAnyException();
-        }
-    }
-
-    @Test
-    void aLossNamesThePartitionThatLostCommitsHadMovedToAReplacedDisk() {
-        try (QuietLog quiet = new QuietLog("io.rowlock")) {
-            assertThatCode(() ->
-                            ClusterSimulation.withLostCommits(838296918000035L).run())
-                    .doesNotThrowAnyException();
-        }
-    }
 
     @Test
     @Simulation

@@ -1,6 +1,6 @@
 package io.rowlock.broker.simulation.replication;
 
-import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.broker.simulation.FullDiskScenarios;
 import io.rowlock.broker.simulation.SickDiskSimulation;
@@ -61,16 +61,11 @@ class SickNodeSimulationTest {
         new FullDiskScenarios().assertFinds(bug, new Change(className, from, to), 19, seed);
     }
 
-    /** A full follower has two uncommitted records in its only segment. */
     @Test
     void aTrimFreesASegmentThatHasLaterRecords() {
-        assertThatCode(() -> new FullDiskScenarios().run(145_257_218_000_023L)).doesNotThrowAnyException();
-    }
-
-    /** A follower dies while another is demoted. {@code PartitionReplicasTest} checks the order of the proposals. */
-    @Test
-    void aDeadFollowerKeepsNoLiveOneOutOfTheIsr() {
-        assertThatCode(() -> new SickNodeScenarios().run(88_112_000_294L)).doesNotThrowAnyException();
+        assertThat(FullDiskScenarios.trimAllButTwoRecords())
+                .as("the records that each replica has kept")
+                .containsExactly(2L, 2L, 2L);
     }
 
     @LongTier
