@@ -72,11 +72,13 @@ public final class EventSequence {
         boolean loses = event != ClusterEvent.RECREATED_TOPIC
                 && StateKind.TRANSACTIONS.after(event).outcome() == Effect.Outcome.RESET;
         List<DescribedProblem> problems = site.problems();
-        assertThat(problems)
+        // A sink that has passed the lost records parks a notice.
+        assertThat(problems.stream().filter(each -> !(loses && each.kind().equals(AlertKind.SINK_PARKED.label()))))
                 .as("problems after " + event)
                 .allMatch(each -> each.kind().equals(AlertKind.DATA_LOSS.label()))
                 .matches(all -> all.isEmpty() != loses);
         update(entries -> Loss.acknowledge(entries, entries.get(Loss.STORED).keySet()));
+        application.database.sinks.discardParked();
     }
 
     private void apply(ClusterEvent event) throws IOException, InterruptedException {

@@ -10,9 +10,11 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** An inbox in a simulated database, with workers that fail, freeze and crash. It keeps the lists of its keys as {@code inbox-workers.sql} does. */
+/** An inbox in a simulated database, with workers that fail, freeze and crash. {@code InboxContract} compares the order of its records with that of the SQL functions. */
 public final class SimInbox {
     /** A violation of the rules, which is planted in the model. */
     public enum Bug {
@@ -54,6 +56,7 @@ public final class SimInbox {
     private final SimWorld world;
     private final SimRandom random;
     private final int room;
+    private final int workers;
     private final Bug bug;
     private final List<Row> rows = new ArrayList<>();
     /** The records in process, each with the successor that its transaction has locked. */
@@ -65,6 +68,16 @@ public final class SimInbox {
 
     /** @param room the rest of the inbox counts as filled by a stuck key */
     public SimInbox(SimWorld world, SimOutbox database, String topic, int room, Bug bug) {
+        this(world, database, topic, room, bug, WORKERS);
+    }
+
+    /** An inbox whose records only {@link #takeFirst} takes. */
+    public static SimInbox withoutWorkers(SimWorld world, SimOutbox database, String topic) {
+        return new SimInbox(world, database, topic, (int) InboxStatus.RECORDS_MAX, Bug.NONE, 0);
+    }
+
+    private SimInbox(SimWorld world, SimOutbox database, String topic, int room, Bug bug, int workers) {
+        this.workers = workers;
         this.world = world;
         this.random = world.chanceOf("inbox");
         this.room = room;
@@ -107,13 +120,33 @@ public final class SimInbox {
         hasOverflowed |= rows.size() > room;
     }
 
+    private boolean isAvailable(Row row) {
+        return row.dueMillis <= world.nowMillis()
+                && (row.crashes == 0 || taken.keySet().stream().allMatch(each -> each.crashes == 0))
+                && (!row.isLocked || bug == Bug.TAKES_A_LOCKED_RECORD)
+                && (!rows.contains(row.after) || bug == Bug.IGNORES_THE_PREDECESSOR);
+    }
+
+    /** A record in process. {@code end} receives whether its transaction commits. */
+    public record Taken(SinkRecord record, Consumer<Boolean> end) {}
+
+    /** Calls {@code rowlock.take}. */
+    public Optional<Taken> takeFirst() {
+        return rows.stream().filter(this::isAvailable).findFirst().map(row -> {
+            Row successor = row.next;
+            setLocked(row, successor, true);
+            return new Taken(row.record, commits -> {
+                setLocked(row, successor, false);
+                if (commits) {
+                    remove(row, successor);
+                }
+            });
+        });
+    }
+
     private void take() {
         for (Row row : rows) {
-            if (busyWorkers < WORKERS
-                    && row.dueMillis <= world.nowMillis()
-                    && (row.crashes == 0 || taken.keySet().stream().allMatch(each -> each.crashes == 0))
-                    && (!row.isLocked || bug == Bug.TAKES_A_LOCKED_RECORD)
-                    && (!rows.contains(row.after) || bug == Bug.IGNORES_THE_PREDECESSOR)) {
+            if (busyWorkers < workers && isAvailable(row)) {
                 Row successor = row.next;
                 busyWorkers++;
                 setLocked(row, successor, true);
@@ -158,13 +191,17 @@ public final class SimInbox {
             row.dueMillis = world.nowMillis() + backoff;
             later(backoff + 1, this::take);
         } else {
-            rows.remove(row);
+            remove(row, successor);
             effects.add(SimTable.value(row.record));
-            if (successor != null) {
-                successor.dueMillis = 0;
-            }
         }
         take();
+    }
+
+    private void remove(Row row, @Nullable Row successor) {
+        rows.remove(row);
+        if (successor != null) {
+            successor.dueMillis = 0;
+        }
     }
 
     private static void setLocked(Row row, @Nullable Row successor, boolean isLocked) {

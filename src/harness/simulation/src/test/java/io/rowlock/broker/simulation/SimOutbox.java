@@ -2,8 +2,6 @@ package io.rowlock.broker.simulation;
 
 import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.image.TopicInfo;
-import io.rowlock.broker.consumer.ConsumerId;
-import io.rowlock.broker.consumer.ConsumerKind;
 import io.rowlock.broker.consumer.ConsumerProgress;
 import io.rowlock.broker.outbox.source.ConsumerPosition;
 import io.rowlock.broker.outbox.source.OutboxChanges;
@@ -15,6 +13,7 @@ import io.rowlock.broker.outbox.source.ParkedStore;
 import io.rowlock.broker.outbox.source.SinkStore;
 import io.rowlock.broker.outbox.source.StoredBatch;
 import io.rowlock.broker.outbox.source.TopicConsumers;
+import io.rowlock.testkit.SimProcess;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -35,9 +34,9 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** An application's database with an outbox. It behaves as {@code outbox-relay.sql} and {@code schedule-relay.sql} do, and has a synchronous standby. */
+/** An application's database with an outbox. It has a synchronous standby, and {@code OutboxSourceContract} compares it with the SQL functions. */
 public final class SimOutbox {
-    private record Lease(int nodeId, long token, long untilMillis, int server) {}
+    private record Lease(String clusterId, int nodeId, long token, long untilMillis, int server) {}
 
     /** A violation of the rules of {@code rowlock.outbox_poll}, which is planted in this model. */
     public enum MoveBug {
@@ -72,6 +71,7 @@ public final class SimOutbox {
     public final Map<String, Position> positions = new TreeMap<>();
 
     private final SimWorld world;
+    private final SimConsumers consumers;
     private TreeMap<Long, OutboxRow> rows = new TreeMap<>();
     private Map<PartitionId, StoredBatch> batches = new LinkedHashMap<>();
     private TreeMap<Long, ParkedStore.Loaded> parked = new TreeMap<>();
@@ -104,6 +104,7 @@ public final class SimOutbox {
         this.world = world;
         this.name = name;
         this.sinks = new SimSinks(world, () -> commit(List.of()));
+        this.consumers = new SimConsumers(world, positions, sinks);
     }
 
     /** Commits a call of {@code rowlock.schedule}. The record keeps its row id in the outbox. */
@@ -127,26 +128,30 @@ public final class SimOutbox {
         return true;
     }
 
-    private OutboxSource.Poll moveDue(int rowsMax) {
+    private OutboxSource.Poll moveDue(int rowsMax, int bytesMax) {
         long now = world.nowMillis() + (bug == MoveBug.MOVES_EARLY ? 200 : 0);
         List<Scheduled> due = scheduled.values().stream()
                 .filter(each -> each.dueMillis() <= now)
                 .filter(each -> !locked.contains(each.row().id()) || bug == MoveBug.MOVES_LOCKED_RECORDS)
                 .sorted(Comparator.comparingLong(Scheduled::dueMillis))
-                .limit(rowsMax)
                 .toList();
-        for (Scheduled each : due) {
+        List<Scheduled> moving = leading(due.stream(), Scheduled::row, rowsMax, bytesMax);
+        for (Scheduled each : moving) {
             beginAsynchronousCommit();
             scheduled.remove(each.row().id());
             rows.put(each.row().id(), each.row());
         }
         Duration untilDue = scheduled.values().stream()
-                .filter(each -> each.dueMillis() > now)
+                .filter(each -> each.dueMillis() > now && each.dueMillis() <= now + 1_000)
                 .map(each -> Duration.ofMillis(each.dueMillis() - now))
                 .min(Comparator.naturalOrder())
                 .orElse(null);
+        boolean isFull = moving.size() >= rowsMax
+                || moving.stream().mapToLong(each -> each.row().size()).sum() >= bytesMax;
         return new OutboxSource.Poll(
-                rows.values().stream().anyMatch(row -> row.lane() == null), untilDue, !sinks.isEmpty());
+                rows.values().stream().anyMatch(row -> row.lane() == null),
+                isFull ? Duration.ZERO : untilDue,
+                !sinks.isEmpty());
     }
 
     private void beginAsynchronousCommit() {
@@ -225,10 +230,12 @@ public final class SimOutbox {
 
             @Override
             public CompletionStage<List<Loaded>> loadAfter(long id, int rowsMax, int bytesMax) {
-                return call(() -> parked.tailMap(id, false).values().stream()
-                        .filter(row -> row.parked().isRetriedByRelay())
-                        .limit(rowsMax)
-                        .toList());
+                return call(() -> leading(
+                        parked.tailMap(id, false).values().stream()
+                                .filter(row -> row.parked().isRetriedByRelay()),
+                        Loaded::row,
+                        rowsMax,
+                        bytesMax));
             }
 
             /** In this model, no retry changes a row's id. */
@@ -249,6 +256,7 @@ public final class SimOutbox {
                                     .limit(rowsMax)
                                     .map(row -> new Waiting(row.id(), row.size()))
                                     .toList()));
+                    found.values().removeIf(List::isEmpty);
                     return found;
                 });
             }
@@ -270,6 +278,18 @@ public final class SimOutbox {
         }
     }
 
+    /** A connection with nothing but latency, for a test without a cluster. */
+    public OutboxSource connectWithoutFaults() {
+        sinks.timeoutsPerMille = 0;
+        return over(new SimStoreConnection(
+                world.scheduler,
+                new SimProcess(world.scheduler),
+                world.random,
+                new StoreConditions(),
+                1,
+                world.events));
+    }
+
     /** A process's view of this database. */
     OutboxSource over(SimStoreConnection connection) {
         return new OutboxSource() {
@@ -286,14 +306,16 @@ public final class SimOutbox {
 
             @Override
             public CompletionStage<Boolean> claim(String clusterId, int nodeId, long token, Duration duration) {
-                return call(() -> takeLease(nodeId, token, duration));
+                return call(() -> takeLease(clusterId, nodeId, token, duration));
             }
 
             @Override
             public CompletionStage<Unfinished> unfinished() {
                 return call(
                         () -> new Unfinished(
-                                List.copyOf(batches.values()),
+                                batches.values().stream()
+                                        .map(SimOutbox.this::withRemainingRows)
+                                        .toList(),
                                 rows.values().stream()
                                         .flatMap(row -> Stream.ofNullable(row.lane()))
                                         .distinct()
@@ -343,54 +365,27 @@ public final class SimOutbox {
 
             @Override
             public CompletionStage<Poll> poll(int rowsMax, int bytesMax) {
-                return call(() -> moveDue(rowsMax));
+                return call(() -> moveDue(rowsMax, bytesMax));
             }
 
             @Override
             public CompletionStage<List<ConsumerPosition>> positionsAfter(@Nullable ConsumerPosition last) {
-                return call(() -> last != null
-                        ? List.of()
-                        : positions.entrySet().stream()
-                                .map(each -> new ConsumerPosition(
-                                        "sql",
-                                        each.getKey(),
-                                        0,
-                                        each.getValue().nextOffset(),
-                                        null,
-                                        -1,
-                                        each.getValue().updatedAtMillis(),
-                                        Duration.ofMillis(world.nowMillis()
-                                                - each.getValue().updatedAtMillis())))
-                                .toList());
+                return call(() -> consumers.positionsAfter(last));
             }
 
             @Override
             public CompletionStage<Void> resetPositions(Map<ConsumerPosition, Long> offsets) {
-                return call(() -> {
-                            offsets.forEach((read, offset) -> positions.replace(
-                                    read.topic(),
-                                    new Position(read.nextOffset(), read.version()),
-                                    new Position(offset, world.nowMillis())));
-                            return true;
-                        })
-                        .thenAccept(done -> {});
+                return call(() -> consumers.reset(offsets)).thenAccept(done -> {});
             }
 
             @Override
             public CompletionStage<TopicConsumers> consumersOf(Set<String> topics) {
-                return call(() -> {
-                    Map<String, Map<Integer, Long>> highest = new TreeMap<>();
-                    positions.forEach((topic, position) -> highest.put(topic, Map.of(0, position.nextOffset())));
-                    highest.keySet().retainAll(topics);
-                    return new TopicConsumers(highest.keySet(), highest);
-                });
+                return call(() -> consumers.of(topics));
             }
 
             @Override
             public CompletionStage<List<ConsumerProgress>> progress(String database, List<TopicInfo> topics) {
-                return call(() -> topics.stream()
-                        .flatMap(topic -> Stream.concat(positionIn(topic), sinks.progress(name, topic)))
-                        .toList());
+                return call(() -> consumers.progress(name, topics));
             }
 
             @Override
@@ -410,16 +405,6 @@ public final class SimOutbox {
         };
     }
 
-    private Stream<ConsumerProgress> positionIn(TopicInfo topic) {
-        return Stream.ofNullable(positions.get(topic.name()))
-                .map(position -> ConsumerProgress.of(
-                        new ConsumerId(topic.id(), "sql", ConsumerKind.POSITION, name),
-                        Map.of(0, position.nextOffset()),
-                        false,
-                        position.updatedAtMillis(),
-                        0));
-    }
-
     private <T> CompletionStage<T> transmit(T result, Stream<OutboxRow> content) {
         if (bytesPerSecond == 0) {
             return CompletableFuture.completedFuture(result);
@@ -431,8 +416,8 @@ public final class SimOutbox {
         return received;
     }
 
-    private boolean takeLease(int nodeId, long token, Duration duration) {
-        if (lease != null && lease.nodeId() != nodeId) {
+    private boolean takeLease(String clusterId, int nodeId, long token, Duration duration) {
+        if (lease != null && (lease.nodeId() != nodeId || !lease.clusterId().equals(clusterId))) {
             if (lease.untilMillis() > world.nowMillis()) {
                 return false;
             }
@@ -440,7 +425,7 @@ public final class SimOutbox {
         }
         isOrdered = false;
         world.events.count("stored batches resumed", batches.size());
-        lease = new Lease(nodeId, token, world.nowMillis() + duration.toMillis(), server);
+        lease = new Lease(clusterId, nodeId, token, world.nowMillis() + duration.toMillis(), server);
         replicated = null;
         return true;
     }
@@ -450,15 +435,20 @@ public final class SimOutbox {
     }
 
     private void readRows(Predicate<OutboxRow> wanted, int rowsMax, int bytesMax, List<OutboxRow> found) {
-        int count = 0;
+        found.addAll(leading(rows.values().stream().filter(wanted), row -> row, rowsMax, bytesMax));
+    }
+
+    /** The first items, up to the one whose row reaches a limit. */
+    private static <T> List<T> leading(Stream<T> items, Function<T, OutboxRow> rowOf, int rowsMax, int bytesMax) {
+        List<T> found = new ArrayList<>();
         long bytes = 0;
-        for (OutboxRow row : rows.values()) {
-            if (wanted.test(row) && count < rowsMax && bytes < bytesMax) {
-                found.add(row);
-                count++;
-                bytes += row.size();
+        for (T item : items.limit(rowsMax).toList()) {
+            if (bytes < bytesMax) {
+                found.add(item);
+                bytes += rowOf.apply(item).size();
             }
         }
+        return found;
     }
 
     private boolean apply(long token, Duration duration, OutboxChanges changes) {
@@ -472,9 +462,13 @@ public final class SimOutbox {
         } else {
             beginAsynchronousCommit();
         }
-        lease = new Lease(held.nodeId(), token + 1, world.nowMillis() + duration.toMillis(), server);
+        lease = new Lease(held.clusterId(), held.nodeId(), token + 1, world.nowMillis() + duration.toMillis(), server);
         for (OutboxChanges.Parked each : changes.parked()) {
-            OutboxRow row = Objects.requireNonNull(rows.remove(each.rowId()));
+            OutboxRow row = Objects.requireNonNull(rows.get(each.rowId()));
+            if (!isFoundIn(row, each.lane())) {
+                continue;
+            }
+            rows.remove(row.id());
             parked.put(
                     row.id(),
                     new ParkedStore.Loaded(ParkedRow.of(row, each.reason(), each.message()), moved(row, null)));
@@ -482,11 +476,16 @@ public final class SimOutbox {
         changes.retried().stream()
                 .flatMap(id -> Stream.ofNullable(parked.remove(id)))
                 .forEach(each -> rows.put(each.row().id(), each.row()));
-        changes.moved().forEach(each -> rows.computeIfPresent(each.rowId(), (id, row) -> moved(row, each.to())));
+        changes.moved()
+                .forEach(each -> rows.computeIfPresent(
+                        each.rowId(),
+                        (id, row) -> Objects.equals(row.lane(), each.from()) ? moved(row, each.to()) : row));
         changes.moved().forEach(each -> waited.add(each.rowId()));
         changes.held().stream().filter(each -> each.lane().index() < 0).forEach(each -> waited.add(each.rowId()));
         changes.finished()
-                .forEach(id -> Objects.requireNonNull(batches.remove(id)).rows().forEach(row -> rows.remove(row.id())));
+                .forEach(id -> withRemainingRows(Objects.requireNonNull(batches.remove(id)))
+                        .rows()
+                        .forEach(row -> rows.remove(row.id())));
         changes.cancelled().forEach(batches::remove);
         world.events.count("batches cancelled", changes.cancelled().size());
         rows.replaceAll((id, row) -> changes.released().contains(row.lane()) ? moved(row, null) : row);
@@ -503,6 +502,21 @@ public final class SimOutbox {
             batch.rows().forEach(row -> sentTo.put(row.id(), batch.partition().index()));
         }
         return true;
+    }
+
+    /** The functions search only the main queue and the lane that the relay names. */
+    private static boolean isFoundIn(OutboxRow row, @Nullable PartitionId lane) {
+        return row.lane() == null || row.lane().equals(lane);
+    }
+
+    /** A stored batch has only the ids of its rows. */
+    private StoredBatch withRemainingRows(StoredBatch batch) {
+        List<OutboxRow> remaining = batch.rows().stream()
+                .flatMap(row -> Stream.ofNullable(rows.get(row.id())))
+                .filter(row -> isFoundIn(row, batch.partition()))
+                .toList();
+        return new StoredBatch(
+                batch.partition(), batch.producerId(), batch.producerEpoch(), batch.position(), remaining);
     }
 
     private static OutboxRow moved(OutboxRow row, @Nullable PartitionId lane) {

@@ -27,7 +27,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The sinks of a simulated database. They behave as {@code sink.sql} does, and each write is durable. */
+/** The sinks of a simulated database. Each write is durable, and {@code SinkStoreContract} compares them with the SQL functions. */
 public final class SimSinks {
     /** One sink, with what it has parked. */
     public static final class Entry {
@@ -36,6 +36,8 @@ public final class SimSinks {
         Supplier<InboxStatus> inbox = () -> InboxStatus.EMPTY;
 
         private final Consumer<SinkChanges> target;
+        private @Nullable String problem;
+        private int discarded;
 
         private Entry(Sink sink, Consumer<SinkChanges> target) {
             this.sink = sink;
@@ -52,8 +54,8 @@ public final class SimSinks {
                     sink.token(),
                     sink.topicId(),
                     sink.positions(),
-                    null,
-                    false,
+                    problem,
+                    parked.size() > discarded,
                     false,
                     inbox.get());
         }
@@ -69,6 +71,8 @@ public final class SimSinks {
                                     position.leaderEpoch(), leader.openLog().epochOf(last)));
         }
     }
+
+    int timeoutsPerMille = 10;
 
     private final SimWorld world;
     private final SimRandom random;
@@ -107,13 +111,30 @@ public final class SimSinks {
         return entries.isEmpty();
     }
 
-    /** Each sink appears as a table with the name {@code sink-<id>}. */
+    /** Calls {@code rowlock.discard_sink_parked} for each row. {@link Entry#parked} still lists them. */
+    public void discardParked() {
+        entries.forEach(entry -> entry.discarded = entry.parked.size());
+    }
+
+    Stream<String> topics() {
+        return entries.stream().map(entry -> entry.sink.topic());
+    }
+
+    private static ConsumerKind kindOf(Sink.Mode mode) {
+        return switch (mode) {
+            case INTAKE -> ConsumerKind.INTAKE;
+            case INBOX -> ConsumerKind.INBOX;
+            case LATEST, ALL -> ConsumerKind.TABLE;
+        };
+    }
+
+    /** Each sink has the name {@code sink-<id>}. */
     Stream<ConsumerProgress> progress(String database, TopicInfo topic) {
         return entries.stream()
                 .map(entry -> entry.sink)
                 .filter(sink -> sink.topic().equals(topic.name()))
                 .map(sink -> ConsumerProgress.of(
-                        new ConsumerId(topic.id(), "sink-" + sink.id(), ConsumerKind.TABLE, database),
+                        new ConsumerId(topic.id(), "sink-" + sink.id(), kindOf(sink.mode()), database),
                         sink.positions().entrySet().stream()
                                 .filter(each -> topic.id().equals(sink.topicId())
                                         && each.getValue().nextOffset() >= 0)
@@ -141,7 +162,7 @@ public final class SimSinks {
 
             @Override
             public CompletionStage<OptionalInt> write(Sink sink, long nextToken, SinkChanges changes) {
-                if (random.chance(10)) {
+                if (random.chance(timeoutsPerMille)) {
                     world.events.count("sink writes that arrived after their timeout");
                     world.scheduler.schedule(
                             Duration.ofMillis(random.nextInt(2_000)), () -> apply(sink, nextToken, changes));
@@ -152,7 +173,10 @@ public final class SimSinks {
 
             @Override
             public CompletionStage<Void> report(Sink sink, @Nullable String problem) {
-                return connection.call(() -> CompletableFuture.completedFuture(null));
+                return connection.call(() -> {
+                    entries.get((int) sink.id()).problem = problem;
+                    return CompletableFuture.completedFuture(null);
+                });
             }
         };
     }
@@ -163,7 +187,8 @@ public final class SimSinks {
             world.events.count("sink writes rejected");
             return OptionalInt.empty();
         }
-        Map<Integer, Sink.Position> positions = new TreeMap<>(entry.sink.positions());
+        Map<Integer, Sink.Position> positions =
+                new TreeMap<>(changes.topicId().equals(entry.sink.topicId()) ? entry.sink.positions() : Map.of());
         positions.putAll(changes.positions());
         entry.sink = entry.sink.at(nextToken, changes.topicId(), positions);
         entry.parked.addAll(changes.parked());
