@@ -20,8 +20,15 @@ public interface OwnerExecutor extends Executor {
         execute(task);
     }
 
-    /** Whether the caller runs on this owner. Used to assert thread confinement. */
+    /** Whether the caller runs on this owner. */
     boolean isOwner();
+
+    /** Checks the confinement of the caller's state. It costs nothing unless assertions are enabled, as in tests and simulations. */
+    default void assertOwned() {
+        assert isOwner()
+                : "confined state is accessed outside its owner, by "
+                        + Thread.currentThread().getName();
+    }
 
     /**
      * Runs {@code task} once after everything that is queued now, and before the owner parks: the place to write or sync

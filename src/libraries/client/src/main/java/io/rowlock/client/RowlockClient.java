@@ -113,7 +113,8 @@ public final class RowlockClient {
                 task -> context.executeBlocking(() -> run(task), false),
                 new EventLoopScheduler(eventLoop),
                 new SystemClock(),
-                new SystemRandom());
+                new SystemRandom(),
+                eventLoop::inEventLoop);
     }
 
     private static Object run(Runnable task) {

@@ -80,6 +80,7 @@ final class TcpPeerConnection extends ChannelInboundHandlerAdapter implements Pe
 
     private void start(
             ApiKey api, short version, ApiMessage request, Duration limit, CompletableFuture<ApiMessage> response) {
+        assert channel.eventLoop().inEventLoop() : "a peer connection is accessed outside its event loop";
         ChannelHandlerContext ctx = context;
         // A closed channel is unwritable before its close event arrives. That must not look like backpressure.
         if (inactive || reason != null || ctx == null || !channel.isActive()) {
@@ -229,6 +230,7 @@ final class TcpPeerConnection extends ChannelInboundHandlerAdapter implements Pe
 
     /** Closes the channel. Requests in flight fail with this reason when the close event arrives. */
     private void closeWith(String why, @Nullable Throwable cause) {
+        assert channel.eventLoop().inEventLoop() : "a peer connection is accessed outside its event loop";
         if (reason == null) {
             reason = new PeerUnreachableException(why, false, cause);
         }

@@ -26,7 +26,13 @@ final class ResponseQueue {
         context = ctx;
     }
 
+    private void assertOwned() {
+        assert context == null || context.executor().inEventLoop()
+                : "a connection's responses are accessed outside its event loop";
+    }
+
     void add(Exchange request) {
+        assertOwned();
         requests.add(request);
     }
 
@@ -50,6 +56,7 @@ final class ResponseQueue {
      * @throws RuntimeException if a response cannot be encoded; earlier responses stay written
      */
     void sendReady() {
+        assertOwned();
         for (Exchange first = requests.peek(); first != null && first.done(); first = requests.peek()) {
             requests.poll();
             Response response = first.takeResponse();
@@ -90,6 +97,7 @@ final class ResponseQueue {
 
     /** Releases the completed responses after a disconnect. The other requests release theirs when they complete. */
     void drop() {
+        assertOwned();
         for (Exchange request : requests) {
             if (request.done()) {
                 request.releaseResponse();

@@ -1,6 +1,7 @@
 package io.rowlock.ports.async;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -30,5 +31,16 @@ class SerialExecutorTest {
         });
         tasks.execute(() -> done.add("next"));
         assertThat(done).containsExactly("a defect", "no memory", "next");
+    }
+
+    @Test
+    void onlyATaskOwnsTheState() {
+        tasks.execute(() -> {
+            tasks.assertOwned();
+            done.add("owned");
+        });
+
+        assertThat(done).containsExactly("owned");
+        assertThatThrownBy(tasks::assertOwned).isInstanceOf(AssertionError.class);
     }
 }

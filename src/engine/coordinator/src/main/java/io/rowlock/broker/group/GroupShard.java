@@ -83,6 +83,7 @@ final class GroupShard extends CoordinatorShard<StoredGroup> {
 
     /** Returns the error for a request to this group, or NONE if the group is served. */
     private ErrorCode checkAvailable(String groupId, int slot) {
+        owner.assertOwned();
         if (stopping != null) {
             return stopping;
         }
@@ -124,6 +125,7 @@ final class GroupShard extends CoordinatorShard<StoredGroup> {
     }
 
     void onTopicsChanged() {
+        owner.assertOwned();
         if (stopping == null) {
             groups.onTopicsChanged();
         }
@@ -142,6 +144,7 @@ final class GroupShard extends CoordinatorShard<StoredGroup> {
     }
 
     GroupListResult list() {
+        owner.assertOwned();
         if (stopping != null) {
             return new GroupListResult(ErrorCode.COORDINATOR_NOT_AVAILABLE, List.of());
         }
@@ -215,6 +218,7 @@ final class GroupShard extends CoordinatorShard<StoredGroup> {
     }
 
     void submit(String groupId, int slot, ShardRequests.Request request, Consumer<ErrorCode> onError) {
+        owner.assertOwned();
         ErrorCode rejection = checkAvailable(groupId, slot);
         if (rejection != ErrorCode.NONE) {
             onError.accept(rejection);

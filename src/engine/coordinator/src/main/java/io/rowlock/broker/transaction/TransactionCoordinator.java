@@ -157,7 +157,7 @@ public final class TransactionCoordinator {
     /** Reports the metrics. The gauges are up to 100 ms old. */
     public void read(MetricSink sink) {
         TransactionMetrics.read(
-                sink, shards.stream().map(shard -> shard.table().metrics()).toList());
+                sink, shards.stream().map(TransactionShard::metrics).toList());
     }
 
     private static Found merge(Found one, Found other) {
@@ -180,6 +180,6 @@ public final class TransactionCoordinator {
 
     public void report(AlertSink alerts) {
         shards.forEach(shard -> shard.report(alerts));
-        shards.forEach(shard -> shard.table().metrics().report(alerts));
+        shards.forEach(shard -> shard.metrics().report(alerts));
     }
 }

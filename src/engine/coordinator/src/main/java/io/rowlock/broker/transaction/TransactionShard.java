@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The transactional ids of a subset of the slots. It has its own queue, so groups and transactions never wait for each
- * other's statements. Confined to the owner.
+ * other's statements. Confined to the owner, except for {@link #metrics}.
  */
 final class TransactionShard extends CoordinatorShard<TransactionSnapshot> {
 
@@ -51,12 +51,19 @@ final class TransactionShard extends CoordinatorShard<TransactionSnapshot> {
         this.table = new TransactionTable(this, shared);
     }
 
+    /** Any thread. */
+    TransactionMetrics metrics() {
+        return table.metrics();
+    }
+
     TransactionTable table() {
+        owner.assertOwned();
         return table;
     }
 
     /** Returns the error for a request to this id, or NONE if the id is served. */
     ErrorCode checkAvailable(String transactionalId) {
+        owner.assertOwned();
         return stopped
                 ? ErrorCode.NOT_COORDINATOR
                 : slots.state(slotOf(transactionalId)).error();
@@ -64,6 +71,7 @@ final class TransactionShard extends CoordinatorShard<TransactionSnapshot> {
 
     /** Returns the error for a listing, or NONE if it would be complete. */
     ErrorCode checkListable() {
+        owner.assertOwned();
         if (stopped) {
             return ErrorCode.COORDINATOR_NOT_AVAILABLE;
         }

@@ -15,6 +15,7 @@ import io.rowlock.broker.metrics.MetricSink;
 import io.rowlock.broker.outbox.sink.SinkRunner;
 import io.rowlock.broker.outbox.source.OutboxSource;
 import io.rowlock.broker.outbox.source.TopicConsumers;
+import io.rowlock.ports.async.ConfinedExecutor;
 import io.rowlock.ports.async.OutageLogger;
 import io.rowlock.ports.async.Stages;
 import java.time.Duration;
@@ -52,7 +53,7 @@ public final class OutboxRelay {
     private final String name;
     private final OutboxSource source;
     private final RelayEnvironment environment;
-    private final Executor thread;
+    private final ConfinedExecutor thread;
     private final SinkRunner sinks;
     private final RelayPace pace;
     private final PollTimer timer;
@@ -81,7 +82,7 @@ public final class OutboxRelay {
         this.name = name;
         this.source = source;
         this.environment = environment;
-        this.thread = thread;
+        this.thread = new ConfinedExecutor(thread);
         this.pace = new RelayPace(environment.clock());
         this.sinks = new SinkRunner(name, source.sinks(), environment, sinkThread);
         this.outage = new OutageLogger(environment.clock(), LOG, "Relaying outbox " + name);
@@ -89,7 +90,7 @@ public final class OutboxRelay {
                 ? new OutageLogger(environment.clock(), LOG, "Polling the cluster's database")
                 : outage;
         this.reconnectedNanos = environment.clock().monotonicNanos();
-        this.timer = new PollTimer(environment.clock(), environment.scheduler(), thread, source, this::step);
+        this.timer = new PollTimer(environment.clock(), environment.scheduler(), this.thread, source, this::step);
     }
 
     public void start() {
@@ -116,6 +117,7 @@ public final class OutboxRelay {
     }
 
     private void step() {
+        thread.assertOwned();
         boolean last = stopping;
         Stages.call(() -> act(last))
                 .exceptionallyComposeAsync(this::recover, thread)
@@ -224,12 +226,14 @@ public final class OutboxRelay {
     }
 
     private void succeeded() {
+        thread.assertOwned();
         failing = false;
         outage.succeeded();
         idleOutage.succeeded();
     }
 
     private CompletionStage<Duration> recover(Throwable failure) {
+        thread.assertOwned();
         failing = true;
         boolean idle = relayedRows.sum() == 0 && backlog.rows() == 0;
         (idle ? idleOutage : outage).failed(failure);

@@ -41,6 +41,7 @@ final class JournalWaiters {
 
     /** Calls {@code waiter} after each commit, until it returns false. Do not add it again before that. */
     void add(Waiter waiter) {
+        owner.assertOwned();
         waiters.add(waiter);
         anyWaiting = true;
     }
@@ -59,6 +60,7 @@ final class JournalWaiters {
     }
 
     private void confirmAll() {
+        owner.assertOwned();
         // A confirmation can cause another write, which adds a waiter.
         List<Waiter> current = waiters;
         waiters = spare;

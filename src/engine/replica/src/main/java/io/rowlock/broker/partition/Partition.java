@@ -344,6 +344,7 @@ public final class Partition {
     /** Null unless the log is open. */
     @Nullable
     PartitionLog openLog() {
+        owner.assertOwned();
         return log.log();
     }
 
@@ -365,6 +366,7 @@ public final class Partition {
     /** Null unless this replica is a follower and is not closing. */
     @Nullable
     FollowerRole followerRole() {
+        owner.assertOwned();
         return roles.activeFollower();
     }
 
@@ -384,11 +386,13 @@ public final class Partition {
     /** Null unless this replica is the leader and accepts appends. */
     @Nullable
     LeaderRole writableLeader() {
+        owner.assertOwned();
         return log.isUsable() ? roles.activeLeader() : null;
     }
 
     /** Stages a produced batch, now or after the verification of a transaction. */
     void stage(PartitionAppend append) {
+        owner.assertOwned();
         LeaderRole leader = writableLeader();
         if (leader == null || (!linkedLog.reject(append) && !leader.holdForVerification(append))) {
             stageNow(append);
@@ -439,6 +443,7 @@ public final class Partition {
 
     /** Writes the staged batches without starting a sync. */
     void writeStaged() {
+        owner.assertOwned();
         LeaderRole leader = roles.leader();
         if (leader != null) {
             leader.write();
@@ -455,6 +460,7 @@ public final class Partition {
 
     /** See {@link PartitionOwner#onFollowerFetch}. */
     void onFollowerFetch(FollowerSession session, FollowerFetch fetch, long nowNanos) {
+        owner.assertOwned();
         LeaderRole leader = roles.activeLeader();
         if (leader != null) {
             leader.onFollowerFetch(session, fetch, nowNanos);
@@ -479,6 +485,7 @@ public final class Partition {
 
     /** See {@link LeaderRole#onIsrChangeResult}. */
     void onIsrChangeResult(IsrChange change, IsrChangeResult result, boolean responseLost) {
+        owner.assertOwned();
         LeaderRole leader = roles.activeLeader();
         if (leader != null) {
             leader.onIsrChangeResult(change, result, responseLost);
@@ -487,6 +494,7 @@ public final class Partition {
 
     /** See {@link LogStartOffsetManager#deleteRecords}. */
     void awaitLowWatermark(long offset, CompletableFuture<DeleteRecordsOutcome> outcome) {
+        owner.assertOwned();
         LeaderRole leader = roles.activeLeader();
         if (leader != null) {
             leader.awaitLowWatermark(offset, outcome);
@@ -502,6 +510,7 @@ public final class Partition {
 
     /** See {@link PartitionLifecycle#fail}. */
     public void fail(String what, Throwable cause) {
+        owner.assertOwned();
         lifecycle.fail(what, cause);
     }
 

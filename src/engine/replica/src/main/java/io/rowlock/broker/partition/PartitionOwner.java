@@ -145,7 +145,7 @@ public final class PartitionOwner {
     }
 
     void assertOwned() {
-        assert executor.isOwner() : "partition state accessed outside its owner";
+        executor.assertOwned();
     }
 
     /**
@@ -153,6 +153,7 @@ public final class PartitionOwner {
      * and write.
      */
     void writeSoon(Partition partition) {
+        assertOwned();
         if (toWrite.isEmpty()) {
             executor.afterQueued(this::writeAll);
         }
@@ -181,6 +182,7 @@ public final class PartitionOwner {
      * Calls {@link Partition#expireAppends} periodically, until the partition has no waiting {@code acks=all} append.
      */
     void watchForExpiry(Partition partition) {
+        assertOwned();
         if (waiting.add(partition) && waiting.size() == 1) {
             expireLater();
         }
@@ -213,6 +215,7 @@ public final class PartitionOwner {
 
     /** Runs a task on the owner after {@code delay}. Owner only. */
     void schedule(Duration delay, Runnable task) {
+        assertOwned();
         scheduler.schedule(delay, () -> executor.execute(task));
     }
 

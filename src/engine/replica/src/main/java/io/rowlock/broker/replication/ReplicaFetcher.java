@@ -212,6 +212,7 @@ final class ReplicaFetcher {
     }
 
     private boolean isCurrent(FollowedPartition followed) {
+        tasks.assertOwned();
         return following.get(followed.id) == followed;
     }
 
@@ -274,11 +275,13 @@ final class ReplicaFetcher {
     }
 
     private void onConnected() {
+        tasks.assertOwned();
         sessionBrokerEpoch = context.brokerEpoch().getAsLong();
         maybeSend();
     }
 
     private void onDisconnected() {
+        tasks.assertOwned();
         session.onDisconnect(now());
         cancelSendTimer();
         if (!following.isEmpty() || watching) {
@@ -295,6 +298,7 @@ final class ReplicaFetcher {
 
     /** Sends the requests that are due, or sets a timer for the next one. */
     private void maybeSend() {
+        tasks.assertOwned();
         cancelSendTimer();
         PeerConnection open = connection.get();
         if (open == null || closed) {
@@ -342,6 +346,7 @@ final class ReplicaFetcher {
     }
 
     private void onResponse(FetchResponse response, Executor host) {
+        tasks.assertOwned();
         context.peers().onResponse(leader);
         Outcome outcome = session.onResponse(response, now());
         if (outcome instanceof Outcome.Results accepted) {

@@ -9,6 +9,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -18,10 +19,29 @@ import org.jspecify.annotations.Nullable;
  * @param loop runs tasks one at a time, in submission order
  * @param workers runs CPU-heavy tasks
  * @param scheduler runs its tasks on the loop
+ * @param isOnLoop whether the calling thread is the loop
  */
-public record ClientLoop(Executor loop, Executor workers, Scheduler scheduler, Clock clock, RandomSource random) {
+public record ClientLoop(
+        Executor loop,
+        Executor workers,
+        Scheduler scheduler,
+        Clock clock,
+        RandomSource random,
+        BooleanSupplier isOnLoop) {
 
     private static final System.Logger LOG = System.getLogger(ClientLoop.class.getName());
+
+    /** For a simulated loop, which shares the only thread with its callers. */
+    public ClientLoop(Executor loop, Executor workers, Scheduler scheduler, Clock clock, RandomSource random) {
+        this(loop, workers, scheduler, clock, random, () -> true);
+    }
+
+    /** Checks the confinement of the caller's state. It costs nothing unless assertions are enabled. */
+    public void assertOwned() {
+        assert isOnLoop.getAsBoolean()
+                : "the client's state is accessed outside its event loop, by "
+                        + Thread.currentThread().getName();
+    }
 
     public long now() {
         return clock.monotonicNanos();

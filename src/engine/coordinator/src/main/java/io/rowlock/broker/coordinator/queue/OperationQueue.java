@@ -116,6 +116,7 @@ public final class OperationQueue {
 
     /** Queues a client's operation. Returns false if the queue is full. */
     public boolean offer(StoreOperation operation) {
+        owner.assertOwned();
         boolean room = waiting.hasRoomFor(operation);
         if (room) {
             add(operation);
@@ -125,6 +126,7 @@ public final class OperationQueue {
 
     /** Queues an operation regardless of the limits. The caller bounds these by the number of keys. */
     public void add(StoreOperation operation) {
+        owner.assertOwned();
         accepted++;
         waiting.add(operation);
         startSoon();
@@ -148,12 +150,14 @@ public final class OperationQueue {
 
     /** Sends nothing more until {@link #resume}. Runs {@code then} once no statement is in flight. */
     public void pause(Runnable then) {
+        owner.assertOwned();
         paused = true;
         onPaused = then;
         maybeNotifyPaused();
     }
 
     public void resume() {
+        owner.assertOwned();
         paused = false;
         startSoon();
     }
@@ -239,6 +243,7 @@ public final class OperationQueue {
     }
 
     private void onCompleted(List<StoreOperation> batch, @Nullable Set<Integer> lost, @Nullable Throwable failure) {
+        owner.assertOwned();
         inFlight = List.of();
         if (lost != null) {
             onSuccess(batch, lost);
@@ -386,6 +391,7 @@ public final class OperationQueue {
      * @return the next deadline, or {@link StoreOperation#NO_DEADLINE}
      */
     public long expire(long now) {
+        owner.assertOwned();
         waiting.fail(operation -> operation.isDue(now), TRY_AGAIN);
         long next = waiting.nextDeadlineNanos();
         for (StoreOperation operation : inFlight) {
@@ -400,16 +406,19 @@ public final class OperationQueue {
 
     /** Fails {@code operation} if it is queued. */
     public void fail(StoreOperation operation, ErrorCode error) {
+        owner.assertOwned();
         waiting.fail(each -> each == operation, error);
     }
 
     /** Fails the queued operations of {@code slots}. Those in flight get their result from the store. */
     public void failSlots(Set<Integer> slots, ErrorCode error) {
+        owner.assertOwned();
         waiting.fail(operation -> slots.contains(operation.slot()), error);
     }
 
     /** Fails all operations, queued or in flight. */
     public void failAll(ErrorCode error) {
+        owner.assertOwned();
         waiting.fail(operation -> true, error);
         for (StoreOperation operation : inFlight) {
             Stages.runCallback(() -> operation.fail(error));

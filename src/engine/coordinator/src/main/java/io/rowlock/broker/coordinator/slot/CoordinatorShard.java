@@ -147,6 +147,7 @@ public abstract class CoordinatorShard<S> implements OperationQueue.Shard, SlotM
 
     @Override
     public final void onSlotsLost(Set<Integer> lost) {
+        owner.assertOwned();
         slots.markLost(lost);
         unloadSlots(lost);
         manager.onSlotsLost(lost);

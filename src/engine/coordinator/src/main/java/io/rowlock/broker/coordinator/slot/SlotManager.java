@@ -191,11 +191,13 @@ public final class SlotManager {
     }
 
     private void requestPoll() {
+        owner.assertOwned();
         pollRequested = true;
         runNextStep();
     }
 
     private void runNextStep() {
+        owner.assertOwned();
         CoordinatorCluster nodes = cluster;
         if (busy || client.isClosed() || nodes == null) {
             return;
@@ -229,6 +231,7 @@ public final class SlotManager {
     }
 
     private void finishStep() {
+        owner.assertOwned();
         busy = false;
         runNextStep();
     }
@@ -262,6 +265,7 @@ public final class SlotManager {
     }
 
     private void onAcquired(Map<Integer, SlotGrant> grants) {
+        owner.assertOwned();
         client.recordSuccess();
         acquiredOnce = true;
         acquiredAtNanos = clock.monotonicNanos();
@@ -271,6 +275,7 @@ public final class SlotManager {
     }
 
     private void grant() {
+        owner.assertOwned();
         Map<Integer, SlotGrant> all = Map.copyOf(held);
         shards.forEach(shard -> shard.onSlotsGranted(all));
         pollRequested = true;
@@ -280,6 +285,7 @@ public final class SlotManager {
     // Taking and releasing slots
 
     private void onPolled(CoordinatorCluster nodes, @Nullable List<SlotHolder> seen, @Nullable Throwable failure) {
+        owner.assertOwned();
         if (seen == null) {
             client.recordFailure(failure);
             finishStep();
@@ -345,6 +351,7 @@ public final class SlotManager {
     }
 
     private void drop(Set<Integer> slots) {
+        owner.assertOwned();
         if (!slots.isEmpty()) {
             held.keySet().removeAll(slots);
             shards.forEach(shard -> shard.revokeSlots(slots));
@@ -375,6 +382,7 @@ public final class SlotManager {
 
     /** Grants the new slots, unless a shard failed meanwhile. All slots are then acquired again instead. */
     private void onTaken(Map<Integer, SlotGrant> grants) {
+        owner.assertOwned();
         if (acquireRequested) {
             finishStep();
             return;

@@ -9,6 +9,7 @@ import io.rowlock.broker.outbox.source.OutboxSource;
 import io.rowlock.broker.outbox.source.Sink;
 import io.rowlock.broker.outbox.source.SinkStore;
 import io.rowlock.ports.Scheduler;
+import io.rowlock.ports.async.ConfinedExecutor;
 import io.rowlock.ports.async.OutageLogger;
 import io.rowlock.ports.async.Stages;
 import java.time.Duration;
@@ -49,7 +50,7 @@ public final class SinkRunner {
     private final String name;
     private final SinkStore store;
     private final RelayEnvironment environment;
-    private final Executor thread;
+    private final ConfinedExecutor thread;
     private final OutageLogger outage;
     /** Takes the failures while this node has had no work in the cluster's database, whose operator may not use this feature. */
     private final OutageLogger idleOutage;
@@ -80,7 +81,7 @@ public final class SinkRunner {
         this.name = name;
         this.store = store;
         this.environment = environment;
-        this.thread = thread;
+        this.thread = new ConfinedExecutor(thread);
         this.outage = new OutageLogger(environment.clock(), LOG, "Serving the sinks of outbox " + name);
         this.idleOutage = name.equals(OutboxSource.CLUSTER)
                 ? new OutageLogger(environment.clock(), LOG, "Polling the cluster's database")
@@ -109,6 +110,7 @@ public final class SinkRunner {
     }
 
     private void step() {
+        thread.assertOwned();
         idlePause = null;
         woken.set(false);
         if (!active.get()) {
@@ -139,6 +141,7 @@ public final class SinkRunner {
 
     /** After a round with records, the next one keeps its distance, so that a steady flow is stored in few writes. */
     private void pause(Duration pause, boolean hasSucceeded) {
+        thread.assertOwned();
         boolean isIdle = hasSucceeded && now() + pause.toNanos() - busyNanos > POLL_INTERVAL_MIN.toNanos() * 3 / 2;
         if (pause.isZero() || (isIdle && woken.get())) {
             step();
@@ -163,6 +166,7 @@ public final class SinkRunner {
 
     /** Gives each sink one turn, and returns the pause after that. */
     private CompletionStage<Duration> round() {
+        thread.assertOwned();
         long began = now();
         if (began - reconnectedNanos >= CONNECTION_LIFETIME.toNanos()) {
             reconnectedNanos = began;
@@ -191,6 +195,7 @@ public final class SinkRunner {
     }
 
     private void update(List<Sink> sinks) {
+        thread.assertOwned();
         sessions.keySet().retainAll(sinks.stream().map(Sink::id).collect(Collectors.toSet()));
         boolean hasRunLow = false;
         for (Sink sink : sinks) {

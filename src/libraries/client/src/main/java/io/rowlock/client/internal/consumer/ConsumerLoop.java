@@ -193,6 +193,7 @@ public final class ConsumerLoop {
 
     /** Schedules {@link #runOnce} behind the tasks queued on the loop. A direct call could re-enter the subscriber. */
     private void wake() {
+        loop.assertOwned();
         if (!runScheduled) {
             runScheduled = true;
             loop.loop().execute(this::runOnce);
@@ -200,6 +201,7 @@ public final class ConsumerLoop {
     }
 
     private void runOnce() {
+        loop.assertOwned();
         runScheduled = false;
         try {
             deliverAndFetch();
@@ -234,6 +236,7 @@ public final class ConsumerLoop {
     }
 
     public CompletionStage<Void> commit(Map<TopicPartition, OffsetAndMetadata> committed) {
+        loop.assertOwned();
         assignment.get(committed.keySet()).forEach(AssignedPartition::noteCommit);
         return offsets == null ? CompletableFuture.failedFuture(noGroup()) : offsets.commit(committed);
     }
@@ -288,16 +291,19 @@ public final class ConsumerLoop {
     }
 
     public void pause(Collection<TopicPartition> partitions) {
+        loop.assertOwned();
         assignment.pause(partitions, true);
     }
 
     public void resume(Collection<TopicPartition> partitions) {
+        loop.assertOwned();
         assignment.pause(partitions, false);
         assignment.get(partitions).forEach(queue::add);
         wake();
     }
 
     public void seek(TopicPartition id, StartOffset where) {
+        loop.assertOwned();
         AssignedPartition partition = assignment.get(id);
         if (partition != null) {
             partition.seek(where);
@@ -319,6 +325,7 @@ public final class ConsumerLoop {
 
     /** Completes when all partitions are revoked, or after {@code limit}. */
     public CompletionStage<Void> close(Duration limit) {
+        loop.assertOwned();
         if (!closing) {
             closing = true;
             Scheduler.Timer late = loop.schedule(limit, this::finish);

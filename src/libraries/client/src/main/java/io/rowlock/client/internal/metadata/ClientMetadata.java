@@ -113,6 +113,7 @@ public final class ClientMetadata {
      * response.
      */
     public @Nullable TopicLeaders topic(String name) {
+        loop.assertOwned();
         if (lastUsedNanos.put(name, loop.now()) == null) {
             hasNewTopic = true;
             refreshAt(failures == 0 ? loop.now() : notBeforeNanos);
@@ -127,6 +128,7 @@ public final class ClientMetadata {
 
     /** Stops requesting a topic until its next lookup. */
     public void forget(String topic) {
+        loop.assertOwned();
         lastUsedNanos.remove(topic);
         toCreate.remove(topic);
     }
@@ -209,6 +211,7 @@ public final class ClientMetadata {
 
     /** Schedules a refresh, because the cached metadata is stale. */
     public void refresh() {
+        loop.assertOwned();
         lastResponseSuspect = true;
         refreshAt(notBeforeNanos);
     }
@@ -310,6 +313,7 @@ public final class ClientMetadata {
     }
 
     private void handleFailure(Throwable failure) {
+        loop.assertOwned();
         lastResponseSuspect = true;
         failures++;
         lastFailure = failure;

@@ -51,6 +51,7 @@ public final class ConnectionPool {
     }
 
     public BrokerConnection get(BrokerAddress address, ConnectionTag tag) {
+        loop.assertOwned();
         return all.computeIfAbsent(new Key(address, tag), any -> {
             BrokerConnection connection = new BrokerConnection(
                     address, config, network, sasl, loop, open, failing, outages, () -> disconnectListener.run());
@@ -78,6 +79,7 @@ public final class ConnectionPool {
     }
 
     private void closeIf(Predicate<Key> unwanted) {
+        loop.assertOwned();
         all.entrySet().removeIf(each -> {
             if (!unwanted.test(each.getKey())) {
                 return false;

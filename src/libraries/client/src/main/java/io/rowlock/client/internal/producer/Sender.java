@@ -151,12 +151,14 @@ public final class Sender {
 
     /** Called when the buffer has space for the record. */
     private void admit(PendingRecord record) {
+        loop.assertOwned();
         router.add(record);
         wake();
     }
 
     /** Schedules {@link #runOnce} behind the tasks queued on the loop, so that records sent together share a batch. */
     public void wake() {
+        loop.assertOwned();
         if (!runScheduled) {
             runScheduled = true;
             loop.loop().execute(this::runOnce);
@@ -164,6 +166,7 @@ public final class Sender {
     }
 
     private void runOnce() {
+        loop.assertOwned();
         runScheduled = false;
         if (drained.isDone()) {
             // Nothing is retried after the close: the pending sends have already failed.
@@ -275,6 +278,7 @@ public final class Sender {
     }
 
     private void done(List<PendingRecord> records) {
+        loop.assertOwned();
         buffer.release(records);
         completeFlushes();
         if (closing && buffer.isEmpty()) {

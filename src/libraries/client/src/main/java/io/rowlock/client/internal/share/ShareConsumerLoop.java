@@ -138,6 +138,7 @@ public final class ShareConsumerLoop implements ShareConsumer {
     }
 
     private void wake() {
+        loop.assertOwned();
         if (!runScheduled) {
             runScheduled = true;
             loop.loop().execute(this::runOnce);
@@ -145,6 +146,7 @@ public final class ShareConsumerLoop implements ShareConsumer {
     }
 
     private void runOnce() {
+        loop.assertOwned();
         runScheduled = false;
         if (phase != Phase.OPEN) {
             continueClosing();
@@ -229,6 +231,7 @@ public final class ShareConsumerLoop implements ShareConsumer {
     }
 
     private CompletionStage<Void> beginClosing(Duration grace) {
+        loop.assertOwned();
         if (phase == Phase.OPEN) {
             phase = Phase.DRAINING;
             held.beginStop();

@@ -52,6 +52,7 @@ public final class TransactionManager implements ProducerSession {
 
     /** Ends the previous transaction, and obtains an epoch if necessary. Does nothing while a transaction is open. */
     public CompletionStage<Void> init() {
+        loop.assertOwned();
         ClientException fatal = requests.fatalError();
         if (fatal != null) {
             return CompletableFuture.failedFuture(fatal);
@@ -70,6 +71,7 @@ public final class TransactionManager implements ProducerSession {
     }
 
     public CompletionStage<OngoingTransaction> begin() {
+        loop.assertOwned();
         if (isBeginning || isOpen()) {
             return CompletableFuture.failedFuture(new IllegalStateException(
                     "a transaction is in progress: commit or abort it first, or use another producer"));
@@ -122,6 +124,7 @@ public final class TransactionManager implements ProducerSession {
 
     @Override
     public boolean admits(String topic, int partition) {
+        loop.assertOwned();
         return transaction != null && transaction.admits(new TopicPartition(topic, partition));
     }
 
