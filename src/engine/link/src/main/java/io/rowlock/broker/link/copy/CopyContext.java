@@ -3,9 +3,9 @@ package io.rowlock.broker.link.copy;
 import io.rowlock.broker.link.source.LinkClient;
 import io.rowlock.broker.link.source.SourceCluster;
 import io.rowlock.broker.link.spi.LinkEnvironment;
+import io.rowlock.ports.async.SerialExecutor;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +27,7 @@ final class CopyContext {
     private final LinkEnvironment environment;
     private final LinkClient client;
     private final HistoryWriter history;
-    private final Executor executor;
+    private final SerialExecutor executor;
     private final AtomicLong copiedBytes;
     private final Runnable wake;
 
@@ -40,7 +40,7 @@ final class CopyContext {
             LinkEnvironment environment,
             LinkClient client,
             HistoryWriter history,
-            Executor executor,
+            SerialExecutor executor,
             AtomicLong copiedBytes,
             Runnable wake) {
         this.environment = environment;
@@ -50,6 +50,10 @@ final class CopyContext {
         this.copiedBytes = copiedBytes;
         this.wake = wake;
         this.throttledUntilNanos = nowNanos();
+    }
+
+    void assertOwned() {
+        executor.assertOwned();
     }
 
     LinkEnvironment environment() {
@@ -74,6 +78,7 @@ final class CopyContext {
 
     /** Passes a stage's result or its failure to {@code then} on the executor, and then wakes the fetchers. */
     <T> void whenDone(CompletionStage<T> stage, BiConsumer<T, @Nullable Throwable> then) {
+        assertOwned();
         stage.whenComplete((result, failure) -> executor.execute(() -> {
             try {
                 then.accept(result, failure);
@@ -89,6 +94,7 @@ final class CopyContext {
 
     /** Counts bytes that are held in memory or written. A negative number releases them. */
     void addUnconfirmed(int bytes) {
+        assertOwned();
         unconfirmedBytes += bytes;
     }
 
@@ -118,6 +124,7 @@ final class CopyContext {
     }
 
     void markMetadataStale() {
+        assertOwned();
         metadataStale = true;
     }
 

@@ -8,6 +8,7 @@ import io.rowlock.broker.link.source.LinkException;
 import io.rowlock.broker.link.source.SourceTopics;
 import io.rowlock.broker.link.spi.LinkEnvironment;
 import io.rowlock.broker.partition.Partition;
+import io.rowlock.ports.async.SerialExecutor;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -19,7 +20,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +31,7 @@ final class LinkCopier {
     private static final long METADATA_AGE_MAX_NANOS = Duration.ofSeconds(5).toNanos();
 
     private final LinkClient client;
-    private final Executor executor;
+    private final SerialExecutor executor;
     private final CopyContext context;
     private final Map<PartitionId, PartitionCopy> copies = new LinkedHashMap<>();
     private final Map<Integer, SourceFetcher> fetchers = new TreeMap<>();
@@ -47,7 +47,7 @@ final class LinkCopier {
             LinkEnvironment environment,
             LinkClient client,
             HistoryWriter history,
-            Executor executor,
+            SerialExecutor executor,
             AtomicLong copiedBytes) {
         this.client = client;
         this.executor = executor;
@@ -65,6 +65,7 @@ final class LinkCopier {
 
     /** Starts and ends copies, so that exactly these partitions have one. Called periodically. */
     void update(List<Partition> led) {
+        executor.assertOwned();
         Map<PartitionId, PartitionCopy> before = new LinkedHashMap<>(copies);
         copies.clear();
         for (Partition partition : led) {
@@ -140,6 +141,7 @@ final class LinkCopier {
 
     /** Runs the fetchers after the queued tasks, so that one request serves all copies that those tasks make ready. */
     private void wake() {
+        executor.assertOwned();
         if (!wakeQueued) {
             wakeQueued = true;
             executor.execute(() -> {

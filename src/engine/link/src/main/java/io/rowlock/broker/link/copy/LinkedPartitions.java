@@ -39,7 +39,6 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
@@ -58,7 +57,7 @@ public final class LinkedPartitions {
     private static final Duration PROMOTED_INTERVAL = Duration.ofSeconds(5);
 
     private final LinkEnvironment environment;
-    private final Executor executor =
+    private final SerialExecutor executor =
             new SerialExecutor(failure -> LOG.log(System.Logger.Level.ERROR, "A task of a link failed", failure));
     private final HistoryWriter history;
     private final BoundedLog failures;
@@ -90,6 +89,7 @@ public final class LinkedPartitions {
     }
 
     private void update() {
+        executor.assertOwned();
         if (timer != null) {
             timer.cancel();
             timer = null;
@@ -263,6 +263,7 @@ public final class LinkedPartitions {
     }
 
     private LedPartition describe(Partition partition, LinkedLog.State state) {
+        executor.assertOwned();
         PartitionView view = state.view();
         LedPartition progress = new LedPartition()
                 .setTopicId(partition.key().topicId())

@@ -89,4 +89,10 @@ record LogStarts(LinkEnvironment node, Partition partition) {
                                 .storeIn(entries, partition.key().id()))
                 : CompletableFuture.completedFuture(null);
     }
+
+    /** Whether the partition has no record below {@code end}. */
+    boolean isEmpty(long end) {
+        LogSnapshot log = partition.view().snapshot();
+        return log != null && partition.startOffset(log) >= end;
+    }
 }

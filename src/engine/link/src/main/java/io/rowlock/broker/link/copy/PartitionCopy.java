@@ -6,8 +6,19 @@ import io.rowlock.broker.cluster.link.CopyHistory;
 import io.rowlock.broker.cluster.link.CopyHistory.SourceEpoch;
 import io.rowlock.broker.cluster.link.LinkedTopic;
 import io.rowlock.broker.cluster.loss.SkippedRecords;
+import io.rowlock.broker.link.copy.CopyState.Announcing;
+import io.rowlock.broker.link.copy.CopyState.CheckingBatch;
+import io.rowlock.broker.link.copy.CopyState.CheckingEpoch;
+import io.rowlock.broker.link.copy.CopyState.CheckingStart;
+import io.rowlock.broker.link.copy.CopyState.Closed;
+import io.rowlock.broker.link.copy.CopyState.Fetching;
+import io.rowlock.broker.link.copy.CopyState.FindingStart;
+import io.rowlock.broker.link.copy.CopyState.Interruption;
+import io.rowlock.broker.link.copy.CopyState.Preparing;
+import io.rowlock.broker.link.copy.CopyState.Stopped;
+import io.rowlock.broker.link.copy.CopyState.Verified;
+import io.rowlock.broker.link.copy.CopyState.Waiting;
 import io.rowlock.broker.link.source.LinkException;
-import io.rowlock.broker.link.source.SourceOffsets;
 import io.rowlock.broker.link.source.SourceOffsets.Result;
 import io.rowlock.broker.link.source.SourcePartition;
 import io.rowlock.broker.link.source.SourceTopics;
@@ -36,41 +47,14 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>It appends only after it has verified that the local log is a prefix of the source leader's. A leader truncates only an empty log,
  * and requests name the source's leader epoch, so that result holds until the epoch changes. After any failure, it starts again from the
- * local log.
+ * local log. {@link CopyState} lists the transitions.
  */
 final class PartitionCopy {
 
-    private static final System.Logger LOG = System.getLogger(PartitionCopy.class.getName());
     private static final Duration RETRY_DELAY = Duration.ofMillis(250);
 
     /** A broker with outdated metadata does not know a new topic. Within this time, the link has queried other brokers too. */
     private static final long TOPIC_MISSING_NANOS_MAX = Duration.ofSeconds(2).toNanos();
-
-    /** What the copy needs next. A verified copy becomes unverified only by a restart or a stop. */
-    enum Step {
-        /** Waits for the local log, for a leader in the source, or for a retry, and has not verified the log. */
-        PREPARE(false),
-        /** Needs the end of its last batch's epoch in the source. */
-        CHECK_EPOCH(false),
-        /** Needs the source's batch at its last offset, because it does not know that epoch, or the source has no topic ids. */
-        CHECK_BATCH(false),
-        /** Needs the source's log start, because the batch to check is out of range. */
-        CHECK_START(false),
-        FETCH(true),
-        /** Needs the source's log start, because the offset to fetch is out of range. */
-        FIND_START(true),
-        /** Waits for the local log, for PostgreSQL, or for a retry, and has verified the log. */
-        BUSY(true),
-        /** Waits for an operator, or for another leader in the source. */
-        STOPPED(false);
-
-        /** Whether the local log is known to be a prefix of the source leader's. */
-        private final boolean verified;
-
-        Step(boolean verified) {
-            this.verified = verified;
-        }
-    }
 
     private final CopyContext context;
     private final Partition partition;
@@ -82,31 +66,22 @@ final class PartitionCopy {
     private final CopyProblem problem;
     private final LogStarts starts;
     private final PrefixCheck prefix;
+    private final CopyUpkeep upkeep;
 
     private Leader source = Leader.NONE;
-    private Step step = Step.PREPARE;
+    private CopyState state = new Preparing();
 
     /** Empty while the source's metadata has the topic. */
     private OptionalLong topicMissingSinceNanos = OptionalLong.empty();
 
-    /** Raised at each restart, so that the results of earlier calls are dropped. */
+    /** Raised at each {@link Interruption}, so that the results of earlier calls are dropped. */
     private int attempt;
 
     /** The log end offset after the appends that are under way. */
     private long end;
 
-    /** Above {@link #end} if the source has deleted the records between them. */
-    private long fetchOffset;
-
     /** The stored announcement that covers the next batch, if it has that epoch. */
     private @Nullable SourceEpoch announced;
-
-    /** The source's log start at a time when the copy was empty. Protection does not cover the earlier records of its first batch. */
-    private long initialStart;
-
-    // These calls run beside the steps, and outlast a restart.
-    private boolean raisingStart;
-    private boolean storingDeadline;
 
     PartitionCopy(CopyContext context, Partition partition, int leaderEpoch, LinkedTopic link) {
         this.context = context;
@@ -119,6 +94,7 @@ final class PartitionCopy {
         this.prefix = new PrefixCheck(context, id.topic(), !link.sourceTopicId().equals(SourceTopics.NO_ID));
         this.tombstones = new TombstoneDeadline(partition);
         this.problem = new CopyProblem(context, link.link(), id);
+        this.upkeep = new CopyUpkeep(context, partition, key, starts, tombstones, cause -> note(cause, false));
     }
 
     boolean isFor(Partition replica, int epoch, LinkedTopic current) {
@@ -137,26 +113,17 @@ final class PartitionCopy {
         return source;
     }
 
-    Step step() {
-        return step;
+    CopyState state() {
+        return state;
     }
 
     int attempt() {
         return attempt;
     }
 
-    /** The argument of the request that the current step needs. */
-    long argument() {
-        return switch (step) {
-            case CHECK_EPOCH -> prefix.lastSourceEpoch();
-            case CHECK_BATCH -> end - 1;
-            case CHECK_START, FIND_START -> SourceOffsets.LOG_START;
-            default -> fetchOffset;
-        };
-    }
-
     void describe(LedPartition progress) {
-        problem.describe(progress.setVerified(step.verified).setSourceEpoch(source.epoch()));
+        context.assertOwned();
+        problem.describe(progress.setVerified(state instanceof Verified).setSourceEpoch(source.epoch()));
     }
 
     void onMetadata(SourceTopics topics) {
@@ -184,45 +151,50 @@ final class PartitionCopy {
 
     /** Ignores all later results. */
     void close() {
-        enter(Step.STOPPED);
+        enter(new Closed());
     }
 
-    private void enter(Step next) {
-        attempt++;
-        step = next;
+    private void enter(CopyState next) {
+        context.assertOwned();
+        if (!state.mayBecome(next)) {
+            throw new IllegalStateException("The copy of " + id + " cannot change from " + state + " to " + next);
+        }
+        if (next instanceof Interruption) {
+            attempt++;
+        }
+        state = next;
     }
 
     /** Drops the results of earlier calls, and sends no request until the caller continues. */
     private void suspend() {
-        enter(step.verified ? Step.BUSY : Step.PREPARE);
+        enter(state instanceof Verified ? new Waiting() : new Preparing());
     }
 
     private void restart() {
-        enter(Step.PREPARE);
+        enter(new Preparing());
         if (source.broker() < 0) {
             note("the partition has no leader in the source", false);
             context.markMetadataStale();
             return;
         }
-        then(partition.linkedLog().state(), state -> {
-            if (state == null || state.view().leaderEpoch() != leaderEpoch || state.boundary() != null) {
+        then(partition.linkedLog().state(), local -> {
+            if (local == null || local.view().leaderEpoch() != leaderEpoch || local.boundary() != null) {
                 retry("the partition's leader is changing");
             } else {
-                verify(state.view().leaderLog());
+                verify(local.view().leaderLog());
             }
         });
     }
 
     private void verify(LogSnapshot log) {
         end = log.endOffset();
-        fetchOffset = end;
         CopyHistory history = context.history().read(key);
         tombstones.extendTo(history.tombstonesKeptUntil());
         boolean epochSuffices = prefix.begin(history.epochAt(log.epochOf(end - 1), end - 1));
         if (log.startOffset() == end) {
             startWithoutRecords();
         } else if (epochSuffices) {
-            step = Step.CHECK_EPOCH;
+            enter(new CheckingEpoch(prefix.lastSourceEpoch()));
         } else {
             then(
                     CompletableFuture.supplyAsync(
@@ -240,18 +212,18 @@ final class PartitionCopy {
             tombstones.completeAt(Math.min(batch.header().maxTimestamp(), context.nowMillis()));
         }
         prefix.expect(batch);
-        step = Step.CHECK_BATCH;
+        enter(new CheckingBatch(end - 1));
     }
 
     private void startWithoutRecords() {
         tombstones.completeAt(context.nowMillis());
-        step = Step.FETCH;
+        enter(new Fetching(end));
     }
 
     private void follow(PrefixCheck.Verdict verdict) {
         switch (verdict.action()) {
-            case FETCH -> step = Step.FETCH;
-            case CHECK_EPOCH -> step = Step.CHECK_EPOCH;
+            case FETCH -> enter(new Fetching(end));
+            case CHECK_EPOCH -> enter(new CheckingEpoch(prefix.lastSourceEpoch()));
             case WAIT -> note(verdict.cause(), false);
             case RETRY -> {
                 context.markMetadataStale();
@@ -272,23 +244,18 @@ final class PartitionCopy {
     void onLogStart(Result result) {
         if (result.error() != ErrorCode.NONE) {
             onError(result.error());
-        } else if (step == Step.CHECK_START) {
-            checkStart(result.offset());
-        } else if (result.offset() > end) {
-            fetchOffset = result.offset();
-            initialStart = isEmpty() ? fetchOffset : initialStart;
-            step = Step.FETCH;
-        } else {
-            follow(prefix.diverged(end));
-        }
-    }
-
-    private void checkStart(long sourceStart) {
-        if (sourceStart >= end) {
+        } else if (state instanceof CheckingStart && result.offset() >= end) {
             // The local records may belong to another history, and the source has deleted their offsets.
             deleteRecords(this::restart);
-        } else {
+        } else if (state instanceof CheckingStart) {
             follow(prefix.onShorterLog(end));
+        } else if (result.offset() > end) {
+            if (starts.isEmpty(end)) {
+                upkeep.onEmptyAt(result.offset());
+            }
+            enter(new Fetching(result.offset()));
+        } else {
+            follow(prefix.diverged(end));
         }
     }
 
@@ -297,18 +264,18 @@ final class PartitionCopy {
         ErrorCode error = ErrorCode.forCode(data.errorCode());
         ByteBuf records = data.records() instanceof BufferRecords received ? received.buffer() : Unpooled.EMPTY_BUFFER;
         if (error == ErrorCode.OFFSET_OUT_OF_RANGE) {
-            step = step.verified ? Step.FIND_START : Step.CHECK_START;
+            enter(state instanceof Verified ? new FindingStart() : new CheckingStart());
         } else if (error != ErrorCode.NONE) {
             onError(error);
         } else {
             try {
-                if (step == Step.CHECK_BATCH) {
+                if (state instanceof Fetching fetching) {
+                    onRecords(fetching.offset(), SourceBatches.of(records, end, leaderEpoch), data, requestedAtMillis);
+                } else {
                     follow(prefix.onBatch(
                             SourceBatches.completeBatch(records, records.readerIndex()),
                             end,
                             partition.settings().compaction() != null));
-                } else {
-                    onRecords(SourceBatches.of(records, end, leaderEpoch), data, requestedAtMillis);
                 }
             } catch (IllegalArgumentException e) {
                 stop("the source has sent a batch that cannot be copied: " + e.getMessage()
@@ -317,25 +284,41 @@ final class PartitionCopy {
         }
     }
 
-    private void onRecords(@Nullable SourceBatches batches, PartitionData data, long requestedAtMillis) {
+    private void onRecords(
+            long fetchOffset, @Nullable SourceBatches batches, PartitionData data, long requestedAtMillis) {
         tombstones.onSourceEnd(data.highWatermark(), requestedAtMillis);
-        // The source's log may start in the middle of a batch.
-        long resumeAt = batches != null
-                ? Math.min(fetchOffset, batches.baseOffset())
-                : data.highWatermark() <= fetchOffset ? fetchOffset : end;
+        long resumeAt = resumeOffset(fetchOffset, batches, data);
         if (resumeAt > end) {
-            reportAndSkipTo(resumeAt);
-            return;
+            reportAndSkipTo(resumeAt, fetchOffset);
+        } else if (batches != null && batches.baseOffset() < end && data.logStartOffset() >= end) {
+            restartAtBatch(batches.baseOffset());
+        } else {
+            accept(batches);
+            if (state instanceof Verified) {
+                upkeep.followLogStart(data.logStartOffset(), leaderEpoch);
+            }
+            upkeep.storeDeadlineIfDue(state instanceof Fetching && !upkeep.hasBegun(end));
         }
+    }
+
+    /** The offset from which the source is known to have records. Its log may start in the middle of a batch. */
+    private long resumeOffset(long fetchOffset, @Nullable SourceBatches batches, PartitionData data) {
+        if (batches != null) {
+            return Math.min(fetchOffset, batches.baseOffset());
+        }
+        return data.highWatermark() <= fetchOffset ? fetchOffset : end;
+    }
+
+    /** The source's log starts inside this batch, so the local log must start with the batch too. */
+    private void restartAtBatch(long baseOffset) {
+        deleteRecords(() -> then(
+                partition.linkedLog().restartAtBatch(link.copyId(), leaderEpoch, baseOffset),
+                done -> retry("the source's log starts inside the batch at offset " + baseOffset)));
+    }
+
+    private void accept(@Nullable SourceBatches batches) {
         if (batches == null) {
             problem.clear();
-        } else if (batches.baseOffset() < end && data.logStartOffset() >= end) {
-            // The source's log starts inside this batch, so this log must start with the batch too.
-            long baseOffset = batches.baseOffset();
-            deleteRecords(() -> then(
-                    partition.linkedLog().restartAtBatch(link.copyId(), leaderEpoch, baseOffset),
-                    done -> retry("the source's log starts inside the batch at offset " + baseOffset)));
-            return;
         } else if (batches.baseOffset() < end) {
             follow(prefix.diverged(end));
         } else if (batches.thinned() && tombstones.hasPassed(context.nowMillis())) {
@@ -345,8 +328,6 @@ final class PartitionCopy {
         } else {
             append(batches);
         }
-        followLogStart(data.logStartOffset());
-        storeDeadlineIfDue();
     }
 
     private void append(SourceBatches batches) {
@@ -359,14 +340,13 @@ final class PartitionCopy {
         }
         // The outcome of a failed write is unknown, so the earlier announcement no longer counts.
         announced = null;
-        step = Step.BUSY;
+        enter(new Announcing());
         int current = attempt;
         SourceEpoch next = context.history().announce(leaderEpoch, end, batches.sourceEpoch());
         CopyHistory news = new CopyHistory(tombstones.keptUntil(), List.of(next));
         context.whenDone(context.history().add(key, news), (done, failure) -> {
             if (failure == null && current == attempt) {
                 announced = next;
-                step = Step.FETCH;
                 write(bytes, batches.nextOffset());
                 return;
             }
@@ -380,10 +360,10 @@ final class PartitionCopy {
 
     /** The next fetch does not wait for the result. If this append fails, the log rejects those after it. */
     private void write(ByteBuf bytes, long nextOffset) {
+        enter(new Fetching(nextOffset));
         int size = bytes.readableBytes();
         CompletionStage<AppendOutcome> outcome = partition.linkedLog().append(link.copyId(), leaderEpoch, end, bytes);
         end = nextOffset;
-        fetchOffset = nextOffset;
         context.whenDone(outcome, (result, failure) -> context.addUnconfirmed(-size));
         then(outcome, result -> {
             if (result.error() == ErrorCode.NONE) {
@@ -396,16 +376,15 @@ final class PartitionCopy {
     }
 
     /** What the source had deleted before the copy began is no loss. */
-    private void reportAndSkipTo(long offset) {
+    private void reportAndSkipTo(long offset, long sourceStart) {
         if (waitsForProtection()) {
             return;
         }
-        if (!hasBegun()) {
+        if (!upkeep.hasBegun(end)) {
             skipTo(offset);
             return;
         }
         long start = end;
-        long sourceStart = fetchOffset;
         suspend();
         then(
                 context.environment()
@@ -413,11 +392,6 @@ final class PartitionCopy {
                         .updateEntries(entries -> SkippedRecords.report(
                                 entries, link.link(), id.topic(), id.index(), start, sourceStart)),
                 stored -> skipTo(offset));
-    }
-
-    /** A copy of an empty partition stores its deadline, as the sign that it has begun. */
-    private boolean hasBegun() {
-        return end > 0 || context.history().read(key).tombstonesKeptUntil() >= 0;
     }
 
     /**
@@ -457,14 +431,9 @@ final class PartitionCopy {
         });
     }
 
-    private boolean isEmpty() {
-        LogSnapshot log = partition.view().snapshot();
-        return log != null && partition.startOffset(log) >= end;
-    }
-
     /** Starts again later if the copy must keep its records. They may expire, or an operator may end the protection. */
     private boolean waitsForProtection() {
-        if (!starts.isProtected() || isEmpty()) {
+        if (!starts.isProtected() || starts.isEmpty(end)) {
             return false;
         }
         suspend();
@@ -474,51 +443,6 @@ final class PartitionCopy {
                 true);
         then(starts.expireBefore(partition.view(), end), done -> restart());
         return true;
-    }
-
-    private void followLogStart(long sourceStart) {
-        PartitionView view = partition.view();
-        long start = Math.min(sourceStart, view.highWatermark());
-        if (!step.verified || view.checkLeader(leaderEpoch) != ErrorCode.NONE) {
-            return;
-        }
-        boolean hasStart = start <= partition.startOffset(view.leaderLog());
-        if (hasStart || starts.isProtected()) {
-            partition.linkedLog().onCopiedUntil(tombstones.caughtUpAtMillis());
-        }
-        if (hasStart || raisingStart) {
-            return;
-        }
-        raisingStart = true;
-        long unprotected = starts.isProtected() ? Math.min(start, initialStart) : start;
-        CompletionStage<Void> raised = unprotected > partition.startOffset(view.leaderLog())
-                ? starts.advanceTo(view, unprotected)
-                : starts.expireBefore(view, start);
-        context.whenDone(raised, (done, failure) -> {
-            raisingStart = false;
-            if (failure != null) {
-                note("cannot advance the log start offset: " + LinkException.describe(failure), false);
-            }
-        });
-    }
-
-    private void storeDeadlineIfDue() {
-        boolean due = (step == Step.FETCH && !hasBegun())
-                || tombstones.shouldReplace(context.history().read(key).tombstonesKeptUntil());
-        if (storingDeadline || !due) {
-            return;
-        }
-        storingDeadline = true;
-        context.whenDone(
-                context.history().add(key, new CopyHistory(tombstones.keptUntil(), List.of())), (done, failure) -> {
-                    storingDeadline = false;
-                    if (failure != null) {
-                        LOG.log(
-                                System.Logger.Level.DEBUG,
-                                "Cannot store the progress of linked partition " + partition,
-                                failure);
-                    }
-                });
     }
 
     /** The source has rejected a request for this partition. */
@@ -544,14 +468,14 @@ final class PartitionCopy {
     }
 
     private void stop(String cause) {
-        enter(Step.STOPPED);
+        enter(new Stopped());
         note(cause, true);
     }
 
-    /** Records a failure without changing the step. */
+    /** Records a failure without changing the state. */
     void note(String cause, boolean operator) {
         // A lost connection must not hide why the copy has stopped.
-        if (operator || step != Step.STOPPED) {
+        if (operator || !(state instanceof Stopped || state instanceof Closed)) {
             problem.set(cause, operator);
         }
     }

@@ -1,6 +1,14 @@
 package io.rowlock.broker.link.copy;
 
-import io.rowlock.broker.link.copy.PartitionCopy.Step;
+import io.rowlock.broker.link.copy.CopyState.Announcing;
+import io.rowlock.broker.link.copy.CopyState.CheckingBatch;
+import io.rowlock.broker.link.copy.CopyState.CheckingEpoch;
+import io.rowlock.broker.link.copy.CopyState.CheckingStart;
+import io.rowlock.broker.link.copy.CopyState.Fetching;
+import io.rowlock.broker.link.copy.CopyState.FindingStart;
+import io.rowlock.broker.link.copy.CopyState.Preparing;
+import io.rowlock.broker.link.copy.CopyState.Request;
+import io.rowlock.broker.link.copy.CopyState.Waiting;
 import io.rowlock.broker.link.source.LinkException;
 import io.rowlock.broker.link.source.SourceOffsets;
 import io.rowlock.broker.link.source.SourceOffsets.Query;
@@ -29,6 +37,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * Sends the requests of the copies whose leader is one broker of the source, one request at a time. Confined to the link's executor.
@@ -47,7 +56,7 @@ final class SourceFetcher {
     private static final int FIRST_VERSION_WITH_IDS = 13;
 
     /** A copy as it was when a request was sent. */
-    private record Sent(PartitionCopy copy, int attempt) {
+    private record Sent(PartitionCopy copy, int attempt, long argument) {
         boolean isCurrent() {
             return copy.attempt() == attempt;
         }
@@ -72,11 +81,12 @@ final class SourceFetcher {
 
     /** Sends the next request, unless one is in flight or no copy needs one. */
     void run() {
+        context.assertOwned();
         if (inFlight) {
             return;
         }
-        List<Sent> epochs = at(Step.CHECK_EPOCH);
-        List<Sent> starts = at(Step.CHECK_START, Step.FIND_START);
+        List<Sent> epochs = at(CheckingEpoch.class::isInstance);
+        List<Sent> starts = at(state -> state instanceof CheckingStart || state instanceof FindingStart);
         if (!epochs.isEmpty()) {
             await(
                     epochs,
@@ -88,22 +98,31 @@ final class SourceFetcher {
                     SourceOffsets.list(context.source(), broker, queries(starts)),
                     results -> dispatch(starts, results, PartitionCopy::onLogStart));
         } else if (context.mayFetch()) {
-            fetch(at(Step.FETCH, Step.CHECK_BATCH));
+            fetch(at(state -> state instanceof Fetching || state instanceof CheckingBatch));
         }
     }
 
-    private List<Sent> at(Step... steps) {
-        List<Step> wanted = List.of(steps);
+    private List<Sent> at(Predicate<Request> wanted) {
+        List<Sent> found = new ArrayList<>();
+        for (PartitionCopy copy : copies) {
+            if (copy.source().broker() == broker && copy.state() instanceof Request request && wanted.test(request)) {
+                found.add(new Sent(copy, copy.attempt(), request.argument()));
+            }
+        }
+        return found;
+    }
+
+    private boolean hasBusyCopy() {
         return copies.stream()
-                .filter(copy -> wanted.contains(copy.step()) && copy.source().broker() == broker)
-                .map(copy -> new Sent(copy, copy.attempt()))
-                .toList();
+                .filter(copy -> copy.source().broker() == broker)
+                .map(PartitionCopy::state)
+                .anyMatch(
+                        state -> state instanceof Preparing || state instanceof Announcing || state instanceof Waiting);
     }
 
     private static List<Query> queries(List<Sent> all) {
         return all.stream()
-                .map(Sent::copy)
-                .map(copy -> new Query(copy.id(), copy.source().epoch(), copy.argument()))
+                .map(sent -> new Query(sent.copy().id(), sent.copy().source().epoch(), sent.argument()))
                 .toList();
     }
 
@@ -134,11 +153,11 @@ final class SourceFetcher {
                     .add(new FetchPartition()
                             .setPartition(copy.id().index())
                             .setCurrentLeaderEpoch(copy.source().epoch())
-                            .setFetchOffset(copy.argument())
+                            .setFetchOffset(sent.argument())
                             .setPartitionMaxBytes(PARTITION_BYTES_MAX));
         }
         FetchRequest request = new FetchRequest()
-                .setMaxWaitMs(at(Step.PREPARE, Step.BUSY).isEmpty() ? IDLE_WAIT_MILLIS : BUSY_WAIT_MILLIS)
+                .setMaxWaitMs(hasBusyCopy() ? BUSY_WAIT_MILLIS : IDLE_WAIT_MILLIS)
                 .setMinBytes(1)
                 .setMaxBytes(context.responseBytesMax())
                 .setTopics(topics);

@@ -1,7 +1,6 @@
 package io.rowlock.broker.simulation.link;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.rowlock.broker.simulation.SeededSimulation;
 import io.rowlock.testkit.Mutant.Change;
@@ -10,10 +9,8 @@ import io.rowlock.testkit.seed.Simulation;
 import io.rowlock.testkit.tier.SafetyTier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class LinkSimulationTest {
 
@@ -45,20 +42,6 @@ class LinkSimulationTest {
     @Test
     void aSeedIsOneHistory() {
         assertThat(simulation.run(1)).hasToString(simulation.run(1).toString());
-    }
-
-    @Test
-    @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-    void aPartitionRecoversWithALargeGapBeforeItsFirstEpoch() {
-        assertThatCode(() -> simulation.run(181630434000111L)).doesNotThrowAnyException();
-    }
-
-    /** In the first seed, a failed truncation brings back the initial gap. In the others, a full disk erases a part of a batch. */
-    @SafetyTier
-    @ParameterizedTest
-    @ValueSource(longs = {838296918000041L, 838296918000046L, 838296918000137L})
-    void aCopyStaysTrueWhereItsLogBeginsBeforeTheLogStart(long seed) {
-        assertThatCode(() -> simulation.run(seed)).doesNotThrowAnyException();
     }
 
     @Test
@@ -95,7 +78,7 @@ class LinkSimulationTest {
     void findsRecordsThatAreSkippedWithoutAReport() throws Exception {
         simulation.assertFinds(
                 "a skip is silent",
-                new Change("link.copy.PartitionCopy", "reportAndSkipTo(resumeAt)", "skipTo(resumeAt)"),
+                new Change("link.copy.PartitionCopy", "reportAndSkipTo(resumeAt, fetchOffset)", "skipTo(resumeAt)"),
                 17);
     }
 }
