@@ -261,10 +261,17 @@ final class ClientConnection implements RequestHandler {
     }
 
     <T> T attachment(Class<T> type, Supplier<T> create) {
+        assertOwned();
         return attachments.get(type, create);
     }
 
     void onClose(Runnable action) {
+        assertOwned();
         attachments.onClose(action);
+    }
+
+    /** Handlers reach all their state of a connection through its attachments. */
+    private void assertOwned() {
+        assert connection.loop().inEventLoop() : "a connection's state is accessed outside its event loop";
     }
 }

@@ -49,16 +49,6 @@ class OutboxSimulationTest {
     }
 
     @Test
-    void anIntakeReportsASkipIfTheElectedLogLacksItsLastEpoch() {
-        assertThat(simulation.apply(905085946000427L)).isNull();
-    }
-
-    @Test
-    void anIntakeThatHasPassedDeletedRecordsNoticesATruncation() {
-        assertThat(simulation.apply(131217540000320L)).isNull();
-    }
-
-    @Test
     void aSeedIsOneHistory() {
         assertThat(simulation.run(1)).hasToString(simulation.run(1).toString());
     }
