@@ -73,7 +73,7 @@ public final class SimInbox {
 
     /** An inbox whose records only {@link #takeFirst} takes. */
     public static SimInbox withoutWorkers(SimWorld world, SimOutbox database, String topic) {
-        return new SimInbox(world, database, topic, (int) InboxStatus.RECORDS_MAX, Bug.NONE, 0);
+        return new SimInbox(world, database, topic, InboxStatus.RECORDS_MAX, Bug.NONE, 0);
     }
 
     private SimInbox(SimWorld world, SimOutbox database, String topic, int room, Bug bug, int workers) {
