@@ -145,7 +145,8 @@ final class Connections {
         }
     }
 
-    private static <T> List<T> execute(
+    /** Runs statements on any connection, and maps the rows of the result after the skipped ones. */
+    static <T> List<T> execute(
             Connection connection,
             String text,
             int skippedResults,

@@ -64,7 +64,8 @@ public final class JdbcHosts {
         return new SQLException(message, state);
     }
 
-    private static String describe(SQLException failure) {
+    /** The first line of the message, with the cause if the network has failed. */
+    static String describe(SQLException failure) {
         String line = String.valueOf(failure.getMessage())
                 .lines()
                 .findFirst()

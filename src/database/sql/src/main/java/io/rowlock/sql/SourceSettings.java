@@ -1,5 +1,6 @@
 package io.rowlock.sql;
 
+import java.util.Optional;
 import io.rowlock.broker.access.Principal;
 import io.rowlock.broker.outbox.source.OutboxSource;
 import java.sql.Connection;
@@ -55,17 +56,34 @@ public record SourceSettings(
         this(name, url, username, password, principal, null, null);
     }
 
+    /** Empty unless the text has a type and a name, as {@code User:shop} does. */
+    public static Optional<Principal> parsePrincipal(String text) {
+        int colon = text.indexOf(':');
+        return colon < 1 || colon == text.length() - 1
+                ? Optional.empty()
+                : Optional.of(new Principal(text.substring(0, colon), text.substring(colon + 1)));
+    }
+
     /**
      * Opens a connection to the primary, with timeouts. The driver sends no {@code SET} and prepares no named statement, because a
      * pooler may share the session. {@link DirectSession} lifts the latter without a pooler. Parameters in the URL override these properties.
      */
     public Connection connect() throws SQLException {
+        return connect("primary");
+    }
+
+    /** Like {@link #connect()}, but accepts a replica if the URL has no primary. */
+    Connection connectToAnyServer() throws SQLException {
+        return connect("preferPrimary");
+    }
+
+    private Connection connect(String serverType) throws SQLException {
         Properties properties = new Properties();
         properties.putAll(Map.of(
                 "ApplicationName", "rowlock-outbox",
                 "assumeMinServerVersion", "14",
                 "prepareThreshold", "0",
-                "targetServerType", "primary",
+                "targetServerType", serverType,
                 "connectTimeout", "2",
                 "loginTimeout", "5",
                 "socketTimeout", "30",

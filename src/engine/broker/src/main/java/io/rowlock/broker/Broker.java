@@ -179,6 +179,7 @@ public final class Broker {
                         description,
                         fetchSessionBytesMax,
                         () -> Objects.requireNonNull(host).linkPorts(),
+                        () -> Objects.requireNonNull(host).databasePorts(),
                         this::read,
                         this::report));
         this.listeners = new KafkaListeners(
@@ -355,6 +356,10 @@ public final class Broker {
     /** Creates a relay for an outbox, not started yet. See {@link OutboxRelay} for the threads. */
     public OutboxRelay outboxRelay(String name, OutboxSource source, Executor thread, Executor sinkThread) {
         return features.attach(name, source, thread, sinkThread);
+    }
+
+    BrokerFeatures features() {
+        return features;
     }
 
     /** Whether this node's replica of the partition is offline. */

@@ -1,5 +1,9 @@
 package io.rowlock.broker;
 
+import io.rowlock.broker.outbox.attach.DatabasePorts;
+import io.rowlock.broker.outbox.attach.DatabaseAssembly;
+import io.rowlock.broker.outbox.source.DatabaseConsumers;
+import org.jspecify.annotations.Nullable;
 import io.rowlock.broker.admin.ClusterAssembly;
 import io.rowlock.broker.admin.configs.NodeDescription;
 import io.rowlock.broker.alert.AlertSink;
@@ -49,6 +53,7 @@ final class BrokerFeatures {
     final DemotionAssembly demotions;
     final GatewayAssembly gateway;
     final DoctorAssembly doctor;
+    final DatabaseAssembly databases;
 
     /** In the order of their start. */
     final List<FeatureAssembly> all;
@@ -61,6 +66,7 @@ final class BrokerFeatures {
      *
      * @param backup exists before the context, because the partitions read from it
      * @param linkPorts available once the broker starts
+     * @param databasePorts likewise
      * @param metrics writes the metrics of the whole broker
      * @param alerts reports the problems of the whole broker
      */
@@ -72,6 +78,7 @@ final class BrokerFeatures {
             NodeDescription description,
             long fetchSessionBytesMax,
             Supplier<LinkPorts> linkPorts,
+            Supplier<@Nullable DatabasePorts> databasePorts,
             Consumer<MetricSink> metrics,
             Consumer<AlertSink> alerts) {}
 
@@ -92,6 +99,8 @@ final class BrokerFeatures {
         this.demotions = new DemotionAssembly(node);
         this.gateway = new GatewayAssembly(node, security);
         this.doctor = new DoctorAssembly(node, inputs.lease(), inputs.metrics(), inputs.alerts(), telemetry.clients());
+        LinkAssembly links = new LinkAssembly(node, groups.coordinator(), autoCreation, inputs.linkPorts());
+        this.databases = new DatabaseAssembly(node, links.cipher(), inputs.databasePorts());
         this.all = List.of(
                 new RecordAssembly(node, transactions.transactions(), consumers, inputs.fetchSessionBytesMax()),
                 topics,
@@ -105,7 +114,8 @@ final class BrokerFeatures {
                 tokens,
                 telemetry,
                 outbox,
-                new LinkAssembly(node, groups.coordinator(), autoCreation, inputs.linkPorts()),
+                databases,
+                links,
                 new RepairAssembly(node),
                 backup,
                 deletions,
@@ -122,8 +132,25 @@ final class BrokerFeatures {
     /** Creates the relay for a database, and lets the features that look for consumers search it. */
     OutboxRelay attach(String name, OutboxSource source, Executor thread, Executor sinkThread) {
         OutboxRelay relay = outbox.newRelay(name, source, thread, sinkThread);
-        deletions.addSource(name, relay);
-        consumers.addSource(name, relay);
+        addConsumers(name, relay);
         return relay;
+    }
+
+    /** Forgets a database's relay. Its consumers then count as unreachable. */
+    void suspend(String name, String reason) {
+        outbox.removeRelay(name);
+        addConsumers(name, new DatabaseConsumers.Suspended(reason));
+    }
+
+    /** Forgets a database's relay and its consumers. */
+    void detach(String name) {
+        outbox.removeRelay(name);
+        deletions.removeSource(name);
+        consumers.removeSource(name);
+    }
+
+    private void addConsumers(String name, DatabaseConsumers database) {
+        deletions.addSource(name, database);
+        consumers.addSource(name, database);
     }
 }

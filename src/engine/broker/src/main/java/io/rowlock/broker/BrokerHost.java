@@ -1,5 +1,7 @@
 package io.rowlock.broker;
 
+import io.rowlock.broker.outbox.attach.DatabasePorts;
+import org.jspecify.annotations.Nullable;
 import io.rowlock.broker.link.spi.LinkPorts;
 import io.rowlock.net.peer.PeerNetwork;
 import java.util.concurrent.CompletionStage;
@@ -28,6 +30,11 @@ public interface BrokerHost {
 
     /** The adapters that cluster links run on. */
     LinkPorts linkPorts();
+
+    /** The adapters for applications' databases, or null if requests cannot attach any. */
+    default @Nullable DatabasePorts databasePorts() {
+        return null;
+    }
 
     /**
      * What a broker needs to work with other nodes.

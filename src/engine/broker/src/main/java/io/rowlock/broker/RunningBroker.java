@@ -1,5 +1,8 @@
 package io.rowlock.broker;
 
+import io.rowlock.broker.outbox.attach.DatabasePorts;
+import io.rowlock.broker.outbox.attach.DatabaseDriver;
+import io.rowlock.broker.outbox.attach.AttachedDatabase;
 import io.rowlock.broker.assembly.BrokerLease;
 import io.rowlock.broker.assembly.BrokerPorts;
 import io.rowlock.broker.assembly.BrokerThreads;
@@ -186,6 +189,11 @@ public final class RunningBroker {
         relays.attach(name, source);
     }
 
+    /** Returns an application's database from the settings or the metadata, or null unless this node serves it now. */
+    public @Nullable AttachedDatabase database(String name) {
+        return broker.features().databases.served(name);
+    }
+
     /** Reads the metrics of any node. */
     public NodeStats stats() {
         return broker.stats();
@@ -229,13 +237,14 @@ public final class RunningBroker {
             throws Exception {
         PeerNetwork sources =
                 new TcpPeerNetwork(dependencies.vertx(), ports.clock(), LINK_RESPONSE_BYTES_MAX, "rowlock-link");
-        return start(config, ports, dependencies, peers, clients, LinkPorts.plaintext(sources));
+        return start(config, ports, dependencies, peers, clients, LinkPorts.plaintext(sources), null);
     }
 
     /**
      * Opens the logs and the listeners; returns once clients are served. If it throws, it has closed all that it opened.
      *
      * @param peers the peer listeners. A broker without one is a single node, and runs no replication or elections
+     * @param databases null if only {@link #attachOutbox} attaches databases
      * @throws io.rowlock.net.server.ListenException if an address cannot be listened on
      */
     public static RunningBroker start(
@@ -244,11 +253,12 @@ public final class RunningBroker {
             Dependencies dependencies,
             List<ListenerAddress> peers,
             List<ListenerAddress> clients,
-            LinkPorts links)
+            LinkPorts links,
+            @Nullable DatabaseDriver databases)
             throws Exception {
         RunningBroker started = new RunningBroker(config, ports, dependencies, clients);
         try {
-            started.serve(started.new Host(config, ports, peers, clients, links));
+            started.serve(started.new Host(config, ports, peers, clients, links, databases));
         } catch (Exception e) {
             started.shutDown();
             throw e;
@@ -270,6 +280,7 @@ public final class RunningBroker {
         private final List<ListenerAddress> peers;
         private final List<ListenerAddress> clients;
         private final LinkPorts links;
+        private final @Nullable DatabaseDriver databases;
         private final List<KafkaListener> clientListeners = new CopyOnWriteArrayList<>();
 
         Host(
@@ -277,12 +288,14 @@ public final class RunningBroker {
                 BrokerPorts ports,
                 List<ListenerAddress> peers,
                 List<ListenerAddress> clients,
-                LinkPorts links) {
+                LinkPorts links,
+                @Nullable DatabaseDriver databases) {
             this.config = config;
             this.ports = ports;
             this.peers = peers;
             this.clients = clients;
             this.links = links;
+            this.databases = databases;
         }
 
         @Override
@@ -344,6 +357,11 @@ public final class RunningBroker {
         @Override
         public LinkPorts linkPorts() {
             return links;
+        }
+
+        @Override
+        public @Nullable DatabasePorts databasePorts() {
+            return databases == null ? null : new DatabasePorts(databases, relays);
         }
     }
 

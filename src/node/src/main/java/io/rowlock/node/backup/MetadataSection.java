@@ -1,12 +1,13 @@
 package io.rowlock.node.backup;
 
+import io.rowlock.broker.cluster.database.DatabaseDefinition;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.state.EntryPolicy;
 import io.rowlock.node.rebuild.MetadataSnapshot;
 import java.io.IOException;
 import java.util.List;
 
-/** The format of the section {@value #NAME}: a {@link MetadataSnapshot} without the cluster's secret. */
+/** The format of the section {@value #NAME}: a {@link MetadataSnapshot} without the cluster's secret and the databases' passwords. */
 final class MetadataSection {
 
     static final String NAME = "metadata";
@@ -20,7 +21,7 @@ final class MetadataSection {
                 0,
                 List.copyOf(image.topics()),
                 image.brokerOverrides(),
-                EntryPolicy.NOT_UPLOADED.removeFrom(image.entries())));
+                DatabaseDefinition.forBackup(EntryPolicy.NOT_UPLOADED.removeFrom(image.entries()))));
     }
 
     static MetadataImage decode(byte[] content) throws IOException {

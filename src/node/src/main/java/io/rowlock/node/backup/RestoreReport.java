@@ -1,5 +1,6 @@
 package io.rowlock.node.backup;
 
+import io.rowlock.broker.cluster.database.DatabaseDefinition;
 import io.rowlock.broker.backup.format.ChunkFooter;
 import io.rowlock.broker.backup.format.DamagedObjectException;
 import io.rowlock.broker.backup.format.Extent;
@@ -148,6 +149,10 @@ record RestoreReport(RestorePlan plan, PrintWriter out) {
                                 ? " Give its credentials again with rowlock link alter, unless the nodes have the original's "
                                         + LinkKeys.SETTING + "."
                                 : "")));
+        DatabaseDefinition.in(metadata)
+                .keySet()
+                .forEach(name -> out.println("The database " + name + " is paused, and the backup lacks its password."
+                        + " If this cluster replaces the original, run rowlock database attach before its consumers start."));
         if (metadata.entries().get(AuthenticatingNodes.ANY)) {
             out.println("The original authenticated its clients.");
             out.println(

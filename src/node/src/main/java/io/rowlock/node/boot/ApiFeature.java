@@ -1,5 +1,7 @@
 package io.rowlock.node.boot;
 
+import io.rowlock.sql.SourceSettings;
+import org.jspecify.annotations.Nullable;
 import io.agroal.api.AgroalDataSource;
 import io.quarkus.agroal.DataSource;
 import io.rowlock.broker.outbox.source.OutboxSource;
@@ -13,8 +15,6 @@ import io.vertx.core.Vertx;
 import io.vertx.ext.web.Router;
 import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Singleton;
-import java.util.HashMap;
-import java.util.Map;
 
 /** The HTTP API at {@code /api/v1}. */
 @Singleton
@@ -41,11 +41,16 @@ class ApiFeature implements HttpFeature {
 
     @Override
     public Router createRouter(Vertx vertx) {
-        Map<String, OutboxDatabase> outboxes = new HashMap<>();
-        outboxes.put(OutboxSource.CLUSTER, unpooled.get()::getConnection);
-        engine.outboxSources().forEach(source -> outboxes.put(source.name(), source::connect));
-        return ApiRoutes.create(vertx, this::stats, decoder.get(), outboxes, ApiRoutes.StreamLimits.DEFAULTS)
+        return ApiRoutes.create(vertx, this::stats, decoder.get(), this::database, ApiRoutes.StreamLimits.DEFAULTS)
                 .router();
+    }
+
+    private @Nullable OutboxDatabase database(String name) {
+        if (name.equals(OutboxSource.CLUSTER)) {
+            return unpooled.get()::getConnection;
+        }
+        SourceSettings attached = engine.database(name);
+        return attached == null ? null : attached::connect;
     }
 
     private NodeStats stats() {

@@ -1,5 +1,7 @@
 package io.rowlock.node.boot;
 
+import io.rowlock.sql.JdbcAttachedDatabase;
+import io.rowlock.sql.JdbcDatabaseDriver;
 import io.agroal.api.AgroalDataSource;
 import io.quarkus.agroal.DataSource;
 import io.rowlock.broker.BrokerConfig;
@@ -43,7 +45,6 @@ import io.rowlock.store.database.ConnectionProbe;
 import jakarta.inject.Singleton;
 import java.io.IOException;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.ServiceLoader;
@@ -63,7 +64,6 @@ public class BrokerEngine implements Engine {
     private final ConnectionProbe probe;
     private volatile @Nullable ObjectStore store;
     private volatile @Nullable RunningBroker broker;
-    private volatile List<SourceSettings> outboxSources = List.of();
 
     BrokerEngine(
             ListenerCertificates certificates,
@@ -86,9 +86,6 @@ public class BrokerEngine implements Engine {
     public void start(Context context) throws Exception {
         NodeSettings settings = context.settings();
         checkPeerEncryption(context);
-        Map<String, OutboxSource> outboxes =
-                new HashMap<>(Map.of(OutboxSource.CLUSTER, JdbcOutboxSource.pooled(outboxPool)));
-        settings.outboxSources().forEach(source -> outboxes.put(source.name(), JdbcOutboxSource.of(source)));
         LinkPorts links = linkPorts(context);
         RunningBroker started = RunningBroker.start(
                 new BrokerConfig(
@@ -112,10 +109,11 @@ public class BrokerEngine implements Engine {
                         new BrokerStores(context.store(), context.groupStore(), context.leadershipStore()),
                         context.membership(),
                         context.metadata(),
-                        outboxes),
+                        Map.of(OutboxSource.CLUSTER, JdbcOutboxSource.pooled(outboxPool))),
                 addresses(settings, true),
                 addresses(settings, false),
-                links);
+                links,
+                new JdbcDatabaseDriver(settings.outboxSources(), settings.encryptsClients()));
         // The tracing module is optional. It is active only if OpenTelemetry's agent is attached.
         ServiceLoader.load(RequestTrace.class)
                 .findFirst()
@@ -125,7 +123,6 @@ public class BrokerEngine implements Engine {
         started.stats().alsoReport(probe::report);
         List<String> risks = SecurityRisks.of(settings);
         started.stats().alsoReport(alerts -> risks.forEach(risk -> alerts.report(AlertKind.RISKY_SETTING, "", risk)));
-        outboxSources = settings.outboxSources();
         broker = started;
     }
 
@@ -179,7 +176,7 @@ public class BrokerEngine implements Engine {
         } catch (IOException e) {
             throw new StartupException(
                     ExitCode.DATA_DIRECTORY,
-                    "The keys of links cannot be read (" + e + "): correct that, or remove the file.",
+                    "The keys of links and databases cannot be read (" + e + "): correct that, or remove the file.",
                     e);
         }
     }
@@ -214,9 +211,12 @@ public class BrokerEngine implements Engine {
                 sections.all(context.settings().broker()));
     }
 
-    /** The applications' databases whose outboxes the engine relays. */
-    public List<SourceSettings> outboxSources() {
-        return outboxSources;
+    /** Returns the login to an application's database, or null unless the engine serves it now. */
+    public @Nullable SourceSettings database(String name) {
+        RunningBroker running = broker;
+        return running != null && running.database(name) instanceof JdbcAttachedDatabase database
+                ? database.settings()
+                : null;
     }
 
     @Override

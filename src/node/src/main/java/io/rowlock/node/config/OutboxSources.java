@@ -62,10 +62,7 @@ final class OutboxSources {
     }
 
     static Principal parsePrincipal(String key, String text) {
-        int colon = text.indexOf(':');
-        if (colon < 1 || colon == text.length() - 1) {
-            throw ValueParser.invalid(key, text, "a principal such as User:shop");
-        }
-        return new Principal(text.substring(0, colon), text.substring(colon + 1));
+        return SourceSettings.parsePrincipal(text)
+                .orElseThrow(() -> ValueParser.invalid(key, text, "a principal such as User:shop"));
     }
 }

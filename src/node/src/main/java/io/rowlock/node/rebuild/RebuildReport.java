@@ -1,5 +1,6 @@
 package io.rowlock.node.rebuild;
 
+import io.rowlock.broker.cluster.database.DatabaseDefinition;
 import io.rowlock.broker.cluster.image.PartitionInfo;
 import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.cluster.link.LinkDefinition;
@@ -38,6 +39,11 @@ final class RebuildReport {
                 + join(directories.all().stream().map(Inventory::nodeId).toList()));
         section("Topics:", topics());
         section("Links:", links());
+        section(
+                "Attached databases:",
+                DatabaseDefinition.in(directories.snapshot()).values().stream()
+                        .map(each -> each.name() + ": " + each.url() + (each.paused() ? ", paused" : ""))
+                        .toList());
         section("Dynamic broker settings:", brokerSettings());
         section(
                 "Deleted or skipped topics, whose directories stay on disk:",

@@ -8,7 +8,7 @@ import io.rowlock.broker.assembly.FeatureAssembly;
 import io.rowlock.broker.assembly.PartitionServices;
 import io.rowlock.broker.consumer.ConsumerStore;
 import io.rowlock.broker.metrics.MetricSink;
-import io.rowlock.broker.outbox.OutboxRelay;
+import io.rowlock.broker.outbox.source.DatabaseConsumers;
 import io.rowlock.protocol.ApiKey;
 import io.rowlock.protocol.message.DescribeConsumersRequest;
 import io.rowlock.protocol.message.DescribeConsumersResponse;
@@ -55,9 +55,13 @@ public final class ConsumerAssembly implements FeatureAssembly {
         this.deadLetters = new DeadLetterMonitor(node.partitions(), inspector, survey, node.scheduler());
     }
 
-    /** Makes later surveys read the consumers in a relay's database. */
-    public void addSource(String name, OutboxRelay relay) {
-        survey.reader().addSource(name, relay);
+    /** Makes later surveys read the consumers in a database. */
+    public void addSource(String name, DatabaseConsumers database) {
+        survey.reader().addSource(name, database);
+    }
+
+    public void removeSource(String name) {
+        survey.reader().removeSource(name);
     }
 
     public DroppedQueueRecords droppedQueueRecords() {

@@ -5,7 +5,7 @@ import io.rowlock.broker.consumer.ConsumerId;
 import io.rowlock.broker.consumer.ConsumerKind;
 import io.rowlock.broker.consumer.ConsumerProgress;
 import io.rowlock.broker.consumer.ConsumerStore;
-import io.rowlock.broker.outbox.OutboxRelay;
+import io.rowlock.broker.outbox.source.DatabaseConsumers;
 import io.rowlock.ports.Clock;
 import io.rowlock.ports.Scheduler;
 import io.rowlock.ports.async.OutageLogger;
@@ -64,17 +64,17 @@ public final class ProgressReader {
     private static final class Source {
         static final int CALLS_MAX = 8;
 
-        final OutboxRelay relay;
+        final DatabaseConsumers consumers;
         final AtomicInteger calls = new AtomicInteger();
 
-        Source(OutboxRelay relay) {
-            this.relay = relay;
+        Source(DatabaseConsumers consumers) {
+            this.consumers = consumers;
         }
 
         CompletionStage<List<ConsumerProgress>> progress(List<TopicInfo> topics) {
             CompletionStage<List<ConsumerProgress>> result = calls.incrementAndGet() > CALLS_MAX
                     ? CompletableFuture.failedFuture(new TimeoutException("earlier queries are still waiting"))
-                    : Stages.call(() -> relay.progress(topics));
+                    : Stages.call(() -> consumers.progress(topics));
             return result.whenComplete((found, failure) -> calls.decrementAndGet());
         }
     }
@@ -90,14 +90,18 @@ public final class ProgressReader {
         this.scheduler = scheduler;
     }
 
-    public void addSource(String name, OutboxRelay relay) {
-        sources.put(name, new Source(relay));
+    public void addSource(String name, DatabaseConsumers consumers) {
+        sources.put(name, new Source(consumers));
+    }
+
+    public void removeSource(String name) {
+        sources.remove(name);
     }
 
     /** Whether the outbox of this database is failing, and has a problem of its own. */
     boolean isReportedAsFailing(String database) {
         Source source = sources.get(database);
-        return source != null && source.relay.isFailing();
+        return source != null && source.consumers.isFailing();
     }
 
     /** Divides topics into the lists that {@link #read} accepts. */

@@ -1,5 +1,7 @@
 package io.rowlock.broker.link;
 
+import io.rowlock.broker.assembly.CredentialCipher;
+import io.rowlock.broker.link.control.KeyringCipher;
 import io.rowlock.broker.alert.AlertSink;
 import io.rowlock.broker.api.AuthorizationRule;
 import io.rowlock.broker.api.ChangeAudit;
@@ -51,7 +53,7 @@ public final class LinkAssembly implements FeatureAssembly {
     private static final String STARTING = "this node is starting";
 
     private record Running(
-            LinkedPartitions partitions, LinkCoordinator coordinator, LinkRequests requests, KeyExchange keys) {}
+            LinkEnvironment environment, LinkedPartitions partitions, LinkCoordinator coordinator, LinkRequests requests, KeyExchange keys) {}
 
     private final BrokerContext node;
     private final GroupCoordinator groups;
@@ -83,6 +85,14 @@ public final class LinkAssembly implements FeatureAssembly {
                         new LinkOffsetsResponse()
                                 .setErrorCodes(Collections.nCopies(
                                         request.groups().size(), ErrorCode.COORDINATOR_NOT_AVAILABLE.code()))));
+    }
+
+    /** Encrypts with the keys of links, which the nodes exchange. */
+    public CredentialCipher cipher() {
+        return new KeyringCipher(() -> hostPorts.get().keyring(), () -> {
+            Running parts = running;
+            return parts == null ? null : parts.environment();
+        });
     }
 
     @Override
@@ -157,7 +167,7 @@ public final class LinkAssembly implements FeatureAssembly {
         LinkCoordinator coordinator = new LinkCoordinator(environment);
         LinkedPartitions partitions = new LinkedPartitions(environment);
         KeyExchange keys = new KeyExchange(environment);
-        running = new Running(partitions, coordinator, new LinkRequests(environment, coordinator), keys);
+        running = new Running(environment, partitions, coordinator, new LinkRequests(environment, coordinator), keys);
         keys.fetchMissing();
         node.metadata().addListener((previous, next, delta) -> {
             // An election changes only partitions, and must not scan all topics of a cluster that has no links.

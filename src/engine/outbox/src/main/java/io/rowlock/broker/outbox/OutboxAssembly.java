@@ -85,6 +85,11 @@ public final class OutboxAssembly implements FeatureAssembly {
         return relay;
     }
 
+    /** Stops waking and reporting a relay, which the caller stops. */
+    public void removeRelay(String name) {
+        relays.remove(name);
+    }
+
     @Override
     public void report(AlertSink alerts) {
         relays.values().forEach(relay -> relay.report(alerts));

@@ -1,5 +1,6 @@
 package io.rowlock.broker.outbox;
 
+import io.rowlock.broker.outbox.source.DatabaseConsumers;
 import io.rowlock.broker.alert.AlertKind;
 import io.rowlock.broker.alert.AlertSink;
 import io.rowlock.broker.cluster.backup.RestoreOrigin;
@@ -35,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * for open sessions, and rejects new ones. It keeps the old connection if the server has no free one. With several hosts in the URL, it can
  * tell that only for the last one.
  */
-public final class OutboxRelay {
+public final class OutboxRelay implements DatabaseConsumers {
     private static final System.Logger LOG = System.getLogger(OutboxRelay.class.getName());
 
     private static final Duration CLAIM_INTERVAL = Duration.ofSeconds(1);
@@ -160,8 +161,7 @@ public final class OutboxRelay {
     }
 
     /** A restored or a standby cluster takes over the databases of another one. */
-    private boolean mayHavePredecessor() {
-        MetadataImage image = environment.image().get();
+    public static boolean mayHavePredecessor(MetadataImage image) {
         return image.entries().get(RestoreOrigin.STORED).isPresent()
                 || image.topics().stream().anyMatch(topic -> LinkedTopic.wasLinked(topic.configs()));
     }
@@ -178,7 +178,7 @@ public final class OutboxRelay {
                         environment.nodeId(),
                         token,
                         pace.lease.limit(SourceLease.DURATION),
-                        mayHavePredecessor())
+                        mayHavePredecessor(environment.image().get()))
                 .thenComposeAsync(
                         claimed -> {
                             if (!claimed) {
@@ -251,11 +251,13 @@ public final class OutboxRelay {
     }
 
     /** See {@link OutboxSource#consumersOf}. Takes as long as the source does, and may never complete after a stop. */
+    @Override
     public CompletionStage<TopicConsumers> consumersOf(Set<String> topics) {
         return query(() -> source.consumersOf(topics));
     }
 
     /** See {@link OutboxSource#progress}. It completes as {@link #consumersOf} does. */
+    @Override
     public CompletionStage<List<ConsumerProgress>> progress(List<TopicInfo> topics) {
         return query(() -> source.progress(name, topics));
     }
@@ -268,8 +270,19 @@ public final class OutboxRelay {
     }
 
     /** Whether its last attempt to use the source has failed, which it reports itself. */
+    @Override
     public boolean isFailing() {
         return failing;
+    }
+
+    /** Why the last attempt to use the source has failed, or null. */
+    public @Nullable String problem() {
+        return outage.currentReason();
+    }
+
+    /** Whether this node has the source's lease. */
+    public boolean isRelaying() {
+        return session != null;
     }
 
     /** Writes the relay's metrics to {@code sink}. */

@@ -49,6 +49,7 @@ public record Alert(
                     "certificate-expired",
                     "connection-limit",
                     "sql-rights",
+                    "database-paused",
                     "outbox-failing",
                     "outbox-delayed",
                     "outbox-parked",

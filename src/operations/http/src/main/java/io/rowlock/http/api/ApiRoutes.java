@@ -1,5 +1,8 @@
 package io.rowlock.http.api;
 
+import io.rowlock.http.api.resources.DatabaseRoutes;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import io.rowlock.broker.outbox.source.OutboxSource;
 import io.rowlock.broker.stats.NodeStats;
 import io.rowlock.http.api.records.RecordDecoder;
@@ -45,7 +48,7 @@ public final class ApiRoutes {
             Vertx vertx,
             Supplier<NodeStats> stats,
             RecordDecoder decoder,
-            Map<String, OutboxDatabase> outboxes,
+            Function<String, @Nullable OutboxDatabase> outboxes,
             StreamLimits limits) {
         Routes routes = new Routes(Router.router(vertx));
         ClusterRoutes.register(routes, stats);
@@ -58,10 +61,11 @@ public final class ApiRoutes {
         TransactionRoutes.register(routes);
         ClientRoutes.register(routes, stats);
         OutboxRoutes.register(routes, stats, outboxes);
+        DatabaseRoutes.register(routes);
         LinkRoutes.register(routes);
         UserRoutes.register(routes);
         AclRoutes.register(routes);
-        OutboxDatabase own = outboxes.get(OutboxSource.CLUSTER);
+        OutboxDatabase own = outboxes.apply(OutboxSource.CLUSTER);
         new RecordRoutes(decoder, new TopicCreations(own == null ? null : own::connect))
                 .register(
                         routes,

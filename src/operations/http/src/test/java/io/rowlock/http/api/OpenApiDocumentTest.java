@@ -26,7 +26,7 @@ class OpenApiDocumentTest {
                                 throw new AssertionError("No operation runs");
                             },
                             new CountingSchemas(),
-                            Map.of(),
+                            name -> null,
                             ApiRoutes.StreamLimits.DEFAULTS)
                     .operations();
         } finally {

@@ -33,17 +33,18 @@ record CredentialEncryption(LinkEnvironment node) {
 
     /** Returns the link as it is to be stored. Fails with a {@link LinkException} while the nodes have different keys. */
     CompletionStage<LinkDefinition> prepare(LinkDefinition link) {
-        if (!isDue(link)) {
-            return CompletableFuture.completedFuture(link);
-        }
+        return isDue(link) ? keys().thenApply(keys -> keys.encrypt(link)) : CompletableFuture.completedFuture(link);
+    }
+
+    /** Returns the keys with a current one. Fails like {@link #prepare}. */
+    CompletionStage<LinkKeys> keys() {
         // Each node fetches a generated key by itself.
         List<Integer> running = node.image().nodes().stream()
                 .filter(each -> each.isServing() && hasConfiguredKey())
                 .map(NodeInfo::id)
                 .toList();
         return Stages.forEach(running, this::requireSameKey)
-                .thenCompose(done -> Stages.supply(node.readers(), node.ports().keyring()::forEncryption))
-                .thenApply(keys -> keys.encrypt(link));
+                .thenCompose(done -> Stages.supply(node.readers(), node.ports().keyring()::forEncryption));
     }
 
     private CompletionStage<Integer> requireSameKey(int peer) {

@@ -1,5 +1,8 @@
 package io.rowlock.broker.link.control;
 
+import io.rowlock.broker.cluster.database.DatabaseDefinition;
+import io.rowlock.broker.cluster.image.MetadataImage;
+import java.util.stream.Stream;
 import io.rowlock.broker.cluster.feature.Feature;
 import io.rowlock.broker.cluster.image.NodeInfo;
 import io.rowlock.broker.cluster.link.LinkDefinition;
@@ -17,8 +20,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Both ends of the peer API LinkKeys. Each node fetches the generated keys that the stored links need, whether or not it copies their
- * topics, so a key lasts as long as any data directory. Thread-safe and non-blocking.
+ * Both ends of the peer API LinkKeys. Each node fetches the generated keys that the stored links and databases need, whether or not it
+ * uses them, so a key lasts as long as any data directory. Thread-safe and non-blocking.
  */
 public final class KeyExchange {
 
@@ -35,7 +38,7 @@ public final class KeyExchange {
     public KeyExchange(LinkEnvironment node) {
         this.node = node;
         this.keyring = node.ports().keyring();
-        this.failures = new OutageLogger(node.clock(), LOG, "Fetching the keys of links from other nodes");
+        this.failures = new OutageLogger(node.clock(), LOG, "Fetching the keys of links and databases from other nodes");
     }
 
     /** Serves LinkKeys. */
@@ -44,7 +47,7 @@ public final class KeyExchange {
                 new LinkKeysResponse().setKeys(keyring.generatedKeys(request.keyIds())));
     }
 
-    /** Call it after each change of the links. It repeats itself while a key is missing. */
+    /** Call it after each change of the links or the databases. It repeats itself while a key is missing. */
     public void fetchMissing() {
         if (stopped || missing().isEmpty() || !fetching.compareAndSet(false, true)) {
             return;
@@ -72,11 +75,14 @@ public final class KeyExchange {
 
     private List<String> missing() {
         return node.isEnabled(Feature.SAFE_DEFAULTS) && keyring.canGenerate()
-                ? LinkDefinition.in(node.image()).values().stream()
-                        .flatMap(keyring.keys()::missingIds)
-                        .distinct()
-                        .toList()
+                ? keyring.keys().missingIds(storedValues(node.image())).distinct().toList()
                 : List.of();
+    }
+
+    private static Stream<String> storedValues(MetadataImage image) {
+        return Stream.concat(
+                LinkDefinition.in(image).values().stream().flatMap(link -> link.settings().values().stream()),
+                DatabaseDefinition.in(image).values().stream().map(DatabaseDefinition::credentials));
     }
 
     private CompletionStage<Void> fetchFrom(int peer) {

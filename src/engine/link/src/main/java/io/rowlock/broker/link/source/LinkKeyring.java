@@ -2,6 +2,7 @@ package io.rowlock.broker.link.source;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import java.util.concurrent.CopyOnWriteArrayList;
 import io.rowlock.ports.Disk;
 import io.rowlock.ports.SecureBytes;
 import java.io.IOException;
@@ -13,7 +14,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node's keys for the credentials of links: those in its settings, and those that nodes have generated. Generated keys are only in the
+ * A node's keys for the credentials of links and attached databases: those in its settings, and those that nodes have generated. Generated keys are only in the
  * data directories, so no backup of PostgreSQL and no bucket has them. Thread-safe.
  */
 public final class LinkKeyring {
@@ -26,6 +27,7 @@ public final class LinkKeyring {
 
     private final LinkKeys configured;
     private final @Nullable KeyFile file;
+    private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
     private volatile List<String> generated;
     private volatile LinkKeys all;
 
@@ -84,7 +86,13 @@ public final class LinkKeyring {
             file.disk().replacePrivate(file.path(), String.join("\n", next).getBytes(US_ASCII));
             generated = next;
             all = configured.and(next);
+            listeners.forEach(Runnable::run);
         }
+    }
+
+    /** Calls the listener after each new key. It must not block. */
+    public void addListener(Runnable listener) {
+        listeners.add(listener);
     }
 
     /** Returns the generated keys with these ids, for another node. */

@@ -15,7 +15,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BinaryOperator;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.crypto.Cipher;
 import javax.crypto.Mac;
@@ -24,7 +23,7 @@ import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Encrypts the credentials of links with AES-GCM. The keys come from a {@link LinkKeyring}, so PostgreSQL and the bucket never have them. Immutable.
+ * Encrypts the credentials of links and attached databases with AES-GCM. The keys come from a {@link LinkKeyring}, so PostgreSQL and the bucket never have them. Immutable.
  *
  * <p>A value is bound to its link, its setting and its destination. Otherwise someone who can write to PostgreSQL could have it sent to another server.
  */
@@ -89,40 +88,45 @@ public final class LinkKeys {
         return value.startsWith(PREFIX);
     }
 
-    /** The ids of the keys that the link needs, and that are not among these. */
-    public Stream<String> missingIds(LinkDefinition link) {
-        return link.settings().values().stream()
-                .filter(LinkKeys::isEncrypted)
+    /** The ids of the keys that these values need, and that are not among these keys. */
+    public Stream<String> missingIds(Stream<String> values) {
+        return values.filter(LinkKeys::isEncrypted)
                 .map(value -> value.split(":", 3)[1])
                 .filter(id -> !byId.containsKey(id));
     }
 
-    /** Whether all credentials of the link are encrypted, and with the current key if there is one. */
-    public boolean protects(LinkDefinition link) {
-        String start = currentId.isEmpty() ? PREFIX : PREFIX + currentId + ":";
-        return link.settings().entrySet().stream()
-                .allMatch(each -> LinkSettingNames.isShown(each.getKey())
-                        || each.getValue().startsWith(start));
+    /** Whether the value is encrypted, and with the current key if there is one. */
+    public boolean protects(String value) {
+        return value.startsWith(currentId.isEmpty() ? PREFIX : PREFIX + currentId + ":");
     }
 
-    /** Needs a current key. Fails like {@link #decrypt}. */
+    /** Whether it {@linkplain #protects(String) protects} all credentials of the link. */
+    public boolean protects(LinkDefinition link) {
+        return link.settings().entrySet().stream()
+                .allMatch(each -> LinkSettingNames.isShown(each.getKey()) || protects(each.getValue()));
+    }
+
+    /** Needs a current key. Fails like {@link #decrypt(LinkDefinition)}. */
     public LinkDefinition encrypt(LinkDefinition link) {
-        return mapCredentials(decrypt(link), (name, value) -> {
-            try {
-                Cipher cipher = Cipher.getInstance(CIPHER);
-                cipher.init(Cipher.ENCRYPT_MODE, byId.get(currentId));
-                cipher.updateAAD(context(link, name));
-                byte[] text = cipher.doFinal(value.getBytes(UTF_8));
-                return PREFIX + currentId + ":"
-                        + Base64.getEncoder()
-                                .encodeToString(ByteBuffer.allocate(NONCE_BYTES + text.length)
-                                        .put(cipher.getIV())
-                                        .put(text)
-                                        .array());
-            } catch (GeneralSecurityException e) {
-                throw new IllegalStateException("This JVM cannot encrypt with " + CIPHER, e);
-            }
-        });
+        return mapCredentials(decrypt(link), (name, value) -> encrypt(context(link, name), value));
+    }
+
+    /** Needs a current key. */
+    public String encrypt(List<String> context, String value) {
+        try {
+            Cipher cipher = Cipher.getInstance(CIPHER);
+            cipher.init(Cipher.ENCRYPT_MODE, byId.get(currentId));
+            cipher.updateAAD(bytesOf(context));
+            byte[] text = cipher.doFinal(value.getBytes(UTF_8));
+            return PREFIX + currentId + ":"
+                    + Base64.getEncoder()
+                            .encodeToString(ByteBuffer.allocate(NONCE_BYTES + text.length)
+                                    .put(cipher.getIV())
+                                    .put(text)
+                                    .array());
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("This JVM cannot encrypt with " + CIPHER, e);
+        }
     }
 
     /** @throws LinkException if these keys cannot decrypt a credential */
@@ -145,16 +149,21 @@ public final class LinkKeys {
         if (!isEncrypted(value)) {
             return Optional.of(value);
         }
+        return hasPlainCredential(link) ? Optional.empty() : decrypt(context(link, name), value);
+    }
+
+    /** Empty unless one of these keys has encrypted the value for this context. */
+    public Optional<String> decrypt(List<String> context, String value) {
         String[] parts = value.split(":", 3);
-        SecretKeySpec key = byId.get(parts[1]);
-        if (key == null || parts.length < 3 || hasPlainCredential(link)) {
+        SecretKeySpec key = isEncrypted(value) ? byId.get(parts[1]) : null;
+        if (key == null || parts.length < 3) {
             return Optional.empty();
         }
         try {
             byte[] bytes = Base64.getDecoder().decode(parts[2]);
             Cipher cipher = Cipher.getInstance(CIPHER);
             cipher.init(Cipher.DECRYPT_MODE, key, new GCMParameterSpec(TAG_BITS, bytes, 0, NONCE_BYTES));
-            cipher.updateAAD(context(link, name));
+            cipher.updateAAD(bytesOf(context));
             return Optional.of(new String(cipher.doFinal(bytes, NONCE_BYTES, bytes.length - NONCE_BYTES), UTF_8));
         } catch (GeneralSecurityException | ProviderException | IllegalArgumentException edited) {
             return Optional.empty();
@@ -167,15 +176,18 @@ public final class LinkKeys {
                 .anyMatch(each -> !LinkSettingNames.isShown(each.getKey()) && !isEncrypted(each.getValue()));
     }
 
-    private static byte[] context(LinkDefinition link, String name) {
+    private static List<String> context(LinkDefinition link, String name) {
         Stream<String> destination = LinkSettingNames.isSecurity(name)
                 ? Stream.of(LinkSettingNames.SOURCE, "security.protocol", "sasl.mechanism")
                 : Stream.of(LinkSettingNames.REGISTRY_URL);
         return Stream.concat(
                         Stream.of(link.name(), name),
                         destination.map(each -> link.settings().getOrDefault(each, "")))
-                .collect(Collectors.joining("\0"))
-                .getBytes(UTF_8);
+                .toList();
+    }
+
+    private static byte[] bytesOf(List<String> context) {
+        return String.join("\0", context).getBytes(UTF_8);
     }
 
     private static LinkDefinition mapCredentials(LinkDefinition link, BinaryOperator<String> change) {

@@ -36,7 +36,7 @@ public enum Feature {
     /** Kafka's feature for streams groups (KIP-1071). */
     STREAMS_GROUPS("streams.version", 1, 1),
 
-    /** Level 1 allows what the safe defaults store and send. Release 1.2.0 would ignore it, or could not read it. */
+    /** Level 1 allows attaching databases, and what the safe defaults store and send. Release 1.2.0 would ignore it, or could not read it. */
     SAFE_DEFAULTS("rowlock.defaults.version", 0, 1);
 
     private final String featureName;

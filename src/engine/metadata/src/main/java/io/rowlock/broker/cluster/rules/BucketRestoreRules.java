@@ -1,5 +1,6 @@
 package io.rowlock.broker.cluster.rules;
 
+import io.rowlock.broker.cluster.database.DatabaseDefinition;
 import io.rowlock.broker.cluster.backup.BackupState;
 import io.rowlock.broker.cluster.backup.RestoreOrigin;
 import io.rowlock.broker.cluster.feature.FeatureLevels;
@@ -66,8 +67,8 @@ public final class BucketRestoreRules {
         tx.add(new BrokerConfigsChanged(image.brokerOverrides().withAllNodes(allNodes)));
 
         TransactionEntries entries = tx.entries();
-        MetadataEntries kept =
-                EntryPolicy.NOT_RESTORED.removeFrom(EntryPolicy.NOT_UPLOADED.removeFrom(image.entries()));
+        MetadataEntries kept = DatabaseDefinition.forBackup(
+                EntryPolicy.NOT_RESTORED.removeFrom(EntryPolicy.NOT_UPLOADED.removeFrom(image.entries())));
         entries.replaceAll(RestoredRights.areInDoubt(image.entries()) ? UNCONFIRMED.addTo(kept) : kept);
         // A promoted link would still copy group offsets from its source.
         LinkDefinition.in(image)

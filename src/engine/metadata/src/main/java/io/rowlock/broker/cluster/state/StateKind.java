@@ -343,6 +343,17 @@ public enum StateKind {
             reset(
                     "Links are paused, as the report says. Give their credentials again, unless both clusters have the same `rowlock.link.secret-key`.",
                     RESTORE)),
+    DATABASES(
+            "attached databases",
+            Map.of("database", RIGHTS),
+            kept(RESTORED_TOPIC),
+            kept(UPGRADE, LOST_DISK, LOST_COMMITS, REBUILD, ADDED_PARTITIONS, RECREATED_TOPIC, OFF_AND_ON),
+            reset("Each is paused and has no password, as the report says. Attach it again.", RESTORE),
+            reset(
+                    "Each cluster has its own. [Attach a replica](../deploy/standby-cluster.md#move-an-applications-database) to the standby cluster.",
+                    PROMOTION,
+                    FAILOVER,
+                    FAILBACK)),
     POSITIONS(
             "SQL-stored offsets in an application database",
             Map.of("restored-topic", RESTORED, "deleted-name", RESTORED),

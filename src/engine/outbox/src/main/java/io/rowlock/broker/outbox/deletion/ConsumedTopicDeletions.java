@@ -8,7 +8,7 @@ import io.rowlock.broker.cluster.undo.DeletedName;
 import io.rowlock.broker.cluster.undo.PendingDeletion;
 import io.rowlock.broker.cluster.undo.TopicStart;
 import io.rowlock.broker.config.BrokerSettings;
-import io.rowlock.broker.outbox.OutboxRelay;
+import io.rowlock.broker.outbox.source.DatabaseConsumers;
 import io.rowlock.broker.outbox.source.OutboxSource;
 import io.rowlock.broker.outbox.source.TopicConsumers;
 import io.rowlock.broker.peer.PeerRequests;
@@ -39,12 +39,12 @@ import java.util.stream.Stream;
  * at offset 0. The first active node finishes a deletion that stays marked, because a crash would otherwise leave a
  * topic that rejects all writes.
  *
- * @param relays this node's relays, by the name of their source
+ * @param databases the databases that this node knows, by name
  */
 public record ConsumedTopicDeletions(
         MetadataAccess metadata,
         Supplier<BrokerSettings> settings,
-        Map<String, OutboxRelay> relays,
+        Map<String, DatabaseConsumers> databases,
         PeerRequests peers,
         Clock clock,
         Scheduler scheduler) {
@@ -55,7 +55,7 @@ public record ConsumedTopicDeletions(
     /** Like {@link MetadataStore#deleteTopics}. After a failure, the cluster may still delete them. */
     public CompletionStage<List<DeleteTopicResult>> delete(List<UUID> ids) {
         List<TopicInfo> topics = find(ids);
-        return Stages.forEach(relays.entrySet(), relay -> search(relay.getKey(), relay.getValue(), topics))
+        return Stages.forEach(databases.entrySet(), database -> search(database.getKey(), database.getValue(), topics))
                 .thenCompose(found -> {
                     List<UUID> continued = settings.get().continuesRecreatedTopics()
                             ? topics.stream().map(TopicInfo::id).toList()
@@ -73,7 +73,7 @@ public record ConsumedTopicDeletions(
     }
 
     /** Assumes consumers in a database that does not respond. Those in the cluster's own matter only for a restore. */
-    private CompletionStage<TopicConsumers> search(String source, OutboxRelay relay, List<TopicInfo> topics) {
+    private CompletionStage<TopicConsumers> search(String source, DatabaseConsumers database, List<TopicInfo> topics) {
         boolean isAttached = !source.equals(OutboxSource.CLUSTER);
         Set<String> names = topics.stream()
                 .filter(topic -> isAttached || PendingDeletion.isRestorable(topic.configs()))
@@ -93,7 +93,7 @@ public record ConsumedTopicDeletions(
                     isAttached ? names.stream().collect(Collectors.toMap(name -> name, name -> Map.of())) : Map.of());
         };
         return Stages.limit(
-                        relay.consumersOf(names),
+                        database.consumersOf(names),
                         scheduler,
                         SEARCH_LIMIT,
                         () -> assumed.apply("it has not responded in time"))

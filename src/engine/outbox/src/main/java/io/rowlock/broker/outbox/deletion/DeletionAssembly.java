@@ -6,7 +6,7 @@ import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.cluster.store.DeleteTopicResult;
 import io.rowlock.broker.cluster.store.MovedReplica;
 import io.rowlock.broker.cluster.undo.PendingDeletion;
-import io.rowlock.broker.outbox.OutboxRelay;
+import io.rowlock.broker.outbox.source.DatabaseConsumers;
 import io.rowlock.ports.async.OutageLogger;
 import io.rowlock.ports.async.PeriodicTask;
 import io.rowlock.protocol.ApiKey;
@@ -32,7 +32,7 @@ public final class DeletionAssembly implements FeatureAssembly {
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(10);
 
     private final BrokerContext node;
-    private final Map<String, OutboxRelay> relays = new ConcurrentSkipListMap<>();
+    private final Map<String, DatabaseConsumers> databases = new ConcurrentSkipListMap<>();
     private final ConsumedTopicDeletions deletions;
     private final OutageLogger outage;
     private final PeriodicTask checks;
@@ -42,7 +42,7 @@ public final class DeletionAssembly implements FeatureAssembly {
     public DeletionAssembly(BrokerContext node) {
         this.node = node;
         this.deletions = new ConsumedTopicDeletions(
-                node.access(), node.settings(), relays, node.peers(), node.clock(), node.scheduler());
+                node.access(), node.settings(), databases, node.peers(), node.clock(), node.scheduler());
         this.outage = new OutageLogger(node.clock(), LOG, "Finishing the deletions of topics");
         this.checks = new PeriodicTask(
                 node.scheduler(),
@@ -57,9 +57,13 @@ public final class DeletionAssembly implements FeatureAssembly {
         node.peers().serve(ApiKey.FINAL_OFFSETS, new FinalOffsetsService(node.partitions()));
     }
 
-    /** Makes later deletions search a relay's database for consumers. */
-    public void addSource(String name, OutboxRelay relay) {
-        relays.put(name, relay);
+    /** Makes later deletions search a database for consumers. */
+    public void addSource(String name, DatabaseConsumers database) {
+        databases.put(name, database);
+    }
+
+    public void removeSource(String name) {
+        databases.remove(name);
     }
 
     /** See {@link ConsumedTopicDeletions#delete}. */

@@ -1,5 +1,6 @@
 package io.rowlock.http.api.resources;
 
+import java.util.function.Function;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.rowlock.admin.CommandException;
 import io.rowlock.admin.json.Int64;
@@ -91,10 +92,10 @@ final class OutboxQueries {
         T apply(I input) throws SQLException;
     }
 
-    private final Map<String, OutboxDatabase> databases;
+    private final Function<String, @Nullable OutboxDatabase> databases;
     private final Semaphore connections = new Semaphore(CONNECTIONS_MAX, true);
 
-    OutboxQueries(Map<String, OutboxDatabase> databases) {
+    OutboxQueries(Function<String, @Nullable OutboxDatabase> databases) {
         this.databases = databases;
     }
 
@@ -266,9 +267,9 @@ final class OutboxQueries {
     <T> T use(Call call, Sql<Connection, T> work) {
         call.requireDescribeCluster();
         String name = call.name("outbox");
-        OutboxDatabase database = databases.get(name);
+        OutboxDatabase database = databases.apply(name);
         if (database == null) {
-            throw new HttpProblem(404, "This node has no outbox " + name + ".");
+            throw new HttpProblem(404, "This node has no outbox " + name + ", or its database is paused.");
         }
         acquire();
         try (Connection connection = database.connect()) {

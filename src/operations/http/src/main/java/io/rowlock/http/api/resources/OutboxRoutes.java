@@ -1,5 +1,6 @@
 package io.rowlock.http.api.resources;
 
+import java.util.function.Function;
 import io.rowlock.admin.json.Schema;
 import io.rowlock.broker.metrics.BrokerMetrics;
 import io.rowlock.broker.metrics.Metric;
@@ -49,8 +50,8 @@ public final class OutboxRoutes {
 
     private OutboxRoutes() {}
 
-    /** @param databases by the outbox's name */
-    public static void register(Routes routes, Supplier<NodeStats> stats, Map<String, OutboxDatabase> databases) {
+    /** @param databases returns an outbox's database, or null unless this node serves it */
+    public static void register(Routes routes, Supplier<NodeStats> stats, Function<String, @Nullable OutboxDatabase> databases) {
         OutboxQueries queries = new OutboxQueries(databases);
         OperationGroup api = routes.group("Outboxes");
         api.get("/outboxes", "listOutboxes", "List the outboxes, with their relays' metrics")

@@ -1,0 +1,5 @@
+/** The stored state of applications' databases. */
+@NullMarked
+package io.rowlock.broker.cluster.database;
+
+import org.jspecify.annotations.NullMarked;
