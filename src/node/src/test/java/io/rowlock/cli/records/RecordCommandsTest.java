@@ -119,7 +119,7 @@ class RecordCommandsTest extends OnOneNode {
         assertThat(run("consume timed -e --from 1d")).isEqualTo("2\n");
         assertThat(run("consume timed -e --from 2020-01-01")).isEqualTo("2\n");
         assertThat(run("group reset-offsets dated --topic timed --dry-run --json --to", "2020-01-01 12:00"))
-                .contains("\"newOffset\":2");
+                .contains("\"newOffset\":\"2\"");
         assertThat(run("consume timed -e --from latest")).isEmpty();
         assertThat(run("consume timed -e --from 1500000000000")).isEqualTo("2\n");
         assertThat(run("consume timed -e --from 1500000000")).isEqualTo("2\n");
@@ -154,7 +154,7 @@ class RecordCommandsTest extends OnOneNode {
                         .out())
                 .isEqualTo("a\n");
         assertThat(run("topic consume consume --offset end -e")).isEmpty();
-        assertThat(run("--json --timeout 1m topic describe consume")).startsWith("{\"topic\":\"consume\"");
+        assertThat(run("--json --timeout 1m topic describe consume")).startsWith("{\"topic\":{\"name\":\"consume\"");
         assertThat(fail(2, "--timeout 1m topik list")).contains("did you mean topic?");
         assertThat(fail(2, "--timeout")).contains("not understood");
     }
