@@ -38,6 +38,7 @@ record Launch(
                 clock.wallMillis() - ManagementFactory.getRuntimeMXBean().getUptime();
         DnsCache.shorten();
         NodeConfigReader.Result config = NodeConfigReader.read(argumentNames);
+        config.requireAllUsed();
         NodeSettings settings = config.settings();
         settings.checkLogins();
         settings.httpServer().forQuarkus().forEach(System::setProperty);

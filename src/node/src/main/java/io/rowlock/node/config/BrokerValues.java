@@ -15,7 +15,6 @@ import io.rowlock.ports.settings.InvalidConfigException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.eclipse.microprofile.config.Config;
 import org.jspecify.annotations.Nullable;
@@ -46,11 +45,7 @@ final class BrokerValues {
      * @param administrator is added to {@code super.users}
      */
     static BrokerSettings read(
-            Config config,
-            boolean alone,
-            boolean hasBucket,
-            @Nullable InitialUser administrator,
-            Consumer<String> warnings) {
+            Config config, boolean alone, boolean hasBucket, @Nullable InitialUser administrator, Remarks remarks) {
         Map<String, String> written = new HashMap<>();
         Map<String, String> values = new HashMap<>();
         for (Setting setting : BrokerConfigs.all()) {
@@ -60,7 +55,7 @@ final class BrokerValues {
                         values.put(setting.name(), withoutUnit(setting.name(), value));
                     });
         }
-        applyBucket(hasBucket, values, warnings);
+        applyBucket(hasBucket, values, remarks);
         if (administrator != null) {
             values.merge(
                     "super.users",
@@ -72,12 +67,11 @@ final class BrokerValues {
             checkLimits(settings);
             checkMappingRules(settings);
             if (alone && settings.explicitReplicationFactor() > 1) {
-                warnings.accept(
-                        NodeKeys.BROKER + "default.replication.factor is " + settings.explicitReplicationFactor()
-                                + ", but a node with the embedded PostgreSQL is the only node, so topics cannot be created with that default:"
-                                + " remove it, or set quarkus.datasource.jdbc.url to form a cluster");
+                remarks.warn(NodeKeys.BROKER + "default.replication.factor is " + settings.explicitReplicationFactor()
+                        + ", but a node with the embedded PostgreSQL is the only node, so topics cannot be created with that default:"
+                        + " remove it, or set quarkus.datasource.jdbc.url to form a cluster");
             }
-            warnAboutBatchSize(settings, warnings);
+            warnAboutBatchSize(settings, remarks);
             return settings;
         } catch (InvalidSettingException e) {
             String name = e.settingName();
@@ -89,7 +83,7 @@ final class BrokerValues {
     }
 
     /** Kafka's switch for tiered storage follows the bucket's URL. */
-    private static void applyBucket(boolean hasBucket, Map<String, String> values, Consumer<String> warnings) {
+    private static void applyBucket(boolean hasBucket, Map<String, String> values, Remarks remarks) {
         String name = TieringConfigs.SYSTEM_ENABLE.name();
         String key = NodeKeys.BROKER + name;
         String written = values.get(name);
@@ -98,7 +92,8 @@ final class BrokerValues {
                 throw new InvalidConfigException(key + " is true, but the node has no bucket: set "
                         + NodeKeys.BUCKET_URL.name() + ", which also enables tiered storage.");
             }
-            warnings.accept(key + "=false is ignored: " + NodeKeys.BUCKET_URL.name() + " enables tiered storage");
+            remarks.unused(key + "=false would be ignored: " + NodeKeys.BUCKET_URL.name()
+                    + " enables tiered storage. Remove one of them");
         }
         if (hasBucket) {
             values.put(name, "true");
@@ -172,18 +167,18 @@ final class BrokerValues {
     }
 
     /** Smaller batches still work, so these are not errors. */
-    private static void warnAboutBatchSize(BrokerSettings settings, Consumer<String> warnings) {
+    private static void warnAboutBatchSize(BrokerSettings settings, Remarks remarks) {
         if (settings.messageMaxBytes() <= BrokerSettings.DEFAULTS.messageMaxBytes()) {
             return;
         }
         String prefix =
                 NodeKeys.BROKER + "message.max.bytes is " + settings.messageMaxBytes() + ", but " + NodeKeys.BROKER;
         if (settings.messageMaxBytes() > settings.socketRequestMaxBytes()) {
-            warnings.accept(prefix + "socket.request.max.bytes limits requests to " + settings.socketRequestMaxBytes()
+            remarks.warn(prefix + "socket.request.max.bytes limits requests to " + settings.socketRequestMaxBytes()
                     + ": raise that too");
         }
         if (settings.messageMaxBytes() > settings.topicDefaults().segmentBytes()) {
-            warnings.accept(prefix + "log.segment.bytes limits batches to "
+            remarks.warn(prefix + "log.segment.bytes limits batches to "
                     + settings.topicDefaults().segmentBytes() + ": raise that too");
         }
     }

@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.eclipse.microprofile.config.Config;
 import org.jspecify.annotations.Nullable;
@@ -24,12 +23,12 @@ final class BucketValues {
     private BucketValues() {}
 
     /** Returns null if no URL is set. */
-    static @Nullable BucketSettings read(Config config, Path dataDir, Consumer<String> warnings) {
+    static @Nullable BucketSettings read(Config config, Path dataDir, Remarks remarks) {
         Duration interval = NodeKeys.BACKUP_INTERVAL.read(config);
         Duration retention = NodeKeys.BACKUP_RETENTION.read(config);
         BucketUrl url = NodeKeys.BUCKET_URL.find(config).orElse(null);
         if (url == null) {
-            warnAboutS3Settings(config, warnings);
+            noteUnusedS3Settings(config, remarks);
             return null;
         }
         if (url instanceof BucketUrl.Directory directory) {
@@ -53,14 +52,14 @@ final class BucketValues {
                 retention);
     }
 
-    private static void warnAboutS3Settings(Config config, Consumer<String> warnings) {
+    private static void noteUnusedS3Settings(Config config, Remarks remarks) {
         for (NodeKey<String> key : List.of(
                 NodeKeys.BUCKET_ENDPOINT,
                 NodeKeys.BUCKET_REGION,
                 NodeKeys.BUCKET_ACCESS_KEY,
                 NodeKeys.BUCKET_SECRET_KEY)) {
             if (key.text(config).isPresent()) {
-                warnings.accept(key.name() + " is ignored: " + NodeKeys.BUCKET_URL.name()
+                remarks.unused(key.name() + " would be ignored: " + NodeKeys.BUCKET_URL.name()
                         + " is not set, so the node has no bucket");
             }
         }

@@ -29,6 +29,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.eclipse.microprofile.config.Config;
 
 /**
@@ -44,6 +46,10 @@ public final class NodeKeys {
     public static final String BROKER = "rowlock.broker.";
     public static final String LISTENERS = "rowlock.listeners.";
     public static final String SOURCES = "rowlock.outbox.sources.";
+
+    /** The variable of the database {@code stock-service} arrives as the property of {@code stock.service}. */
+    private static final Pattern HYPHENATED_SOURCE =
+            Pattern.compile(Pattern.quote(SOURCES) + "([a-z0-9]+(?:\\.[a-z0-9]+)+)\\.url");
 
     /** The listeners that every node has, with their default ports. */
     static final Map<String, String> DEFAULT_PORTS = Map.of("client", "9092", ListenerSettings.PEER, "9093");
@@ -502,6 +508,15 @@ public final class NodeKeys {
                         .flatMap(key -> key.segmentIn(property).stream())
                         .forEach(segment -> names.putIfAbsent(segment.replace("\"", ""), segment));
             }
+        }
+        if (prefix.equals(SOURCES)) {
+            config.getPropertyNames().forEach(property -> {
+                Matcher url = HYPHENATED_SOURCE.matcher(property);
+                if (url.matches()) {
+                    String name = url.group(1).replace('.', '-');
+                    names.putIfAbsent(name, name);
+                }
+            });
         }
         return names;
     }

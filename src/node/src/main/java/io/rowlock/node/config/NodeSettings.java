@@ -17,7 +17,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import org.eclipse.microprofile.config.Config;
 import org.jspecify.annotations.Nullable;
@@ -130,15 +129,15 @@ public record NodeSettings(
      * @param dataDirectory finds the directory that the value of {@code rowlock.data-dir} means
      * @throws InvalidConfigException for the first value that is wrong
      */
-    public static NodeSettings read(Config config, Function<String, Path> dataDirectory, Consumer<String> warnings) {
+    public static NodeSettings read(Config config, Function<String, Path> dataDirectory, Remarks remarks) {
         NodeKeys.rejectEmptyValues(config);
         List<ListenerSettings> listeners = Listeners.read(config);
         HttpServerSettings httpServer = HttpServerSettings.read(config, listeners);
         Optional<String> url = NodeKeys.DATABASE_URL.text(config).filter(text -> !text.isBlank());
         InitialUser administrator = Administrator.read(config);
         Path dataDir = dataDirectory.apply(NodeKeys.DATA_DIR.read(config));
-        BucketSettings bucket = BucketValues.read(config, dataDir, warnings);
-        BrokerSettings broker = BrokerValues.read(config, url.isEmpty(), bucket != null, administrator, warnings);
+        BucketSettings bucket = BucketValues.read(config, dataDir, remarks);
+        BrokerSettings broker = BrokerValues.read(config, url.isEmpty(), bucket != null, administrator, remarks);
         String databaseUrl = url.map(NodeKeys.DATABASE_URL::parse).orElse(null);
         NodeSettings settings = new NodeSettings(
                 NodeKeys.NODE_ID.read(config),
@@ -164,7 +163,7 @@ public record NodeSettings(
                         NodeKeys.LINK_PREVIOUS_KEY.find(config).orElse(null)),
                 HttpSettingsParser.parse(config, listeners, httpServer),
                 httpServer,
-                OidcValues.read(config, warnings),
+                OidcValues.read(config, remarks),
                 PemKeyStore.readAll(config),
                 databaseUrl,
                 NodeKeys.DATABASE_START_TIMEOUT.read(config));
@@ -176,7 +175,7 @@ public record NodeSettings(
                     + " is not for the embedded PostgreSQL: remove it, or set " + NodeKeys.DATABASE_URL.name() + ".");
         }
         if (url.isEmpty() && NodeKeys.DATABASE_USERNAME.text(config).isPresent()) {
-            warnings.accept(NodeKeys.DATABASE_USERNAME.name() + " is ignored: " + NodeKeys.DATABASE_URL.name()
+            remarks.unused(NodeKeys.DATABASE_USERNAME.name() + " would be ignored: " + NodeKeys.DATABASE_URL.name()
                     + " is not set, so the node runs the embedded PostgreSQL");
         }
         return settings;

@@ -5,7 +5,6 @@ import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.Arrays;
 import java.util.List;
-import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.eclipse.microprofile.config.Config;
 import org.jspecify.annotations.Nullable;
@@ -20,17 +19,17 @@ final class OidcValues {
     private OidcValues() {}
 
     /** Returns null if no issuer is set. */
-    static @Nullable OidcSettings read(Config config, Consumer<String> warnings) {
+    static @Nullable OidcSettings read(Config config, Remarks remarks) {
         String issuer = NodeKeys.OIDC_ISSUER.find(config).orElse(null);
         if (issuer == null) {
             if (NodeKeys.OIDC_CLIENT_ID.text(config).isPresent()) {
-                warnings.accept(
-                        NodeKeys.OIDC_CLIENT_ID.name() + " is ignored: " + NodeKeys.OIDC_ISSUER.name() + " is not set");
+                remarks.unused(NodeKeys.OIDC_CLIENT_ID.name() + " would be ignored: " + NodeKeys.OIDC_ISSUER.name()
+                        + " is not set");
             }
             return null;
         }
         if (issuer.startsWith("http:")) {
-            warnings.accept(
+            remarks.warn(
                     NodeKeys.OIDC_ISSUER.name()
                             + " is an http URL, so an attacker on the network to the provider can log in as any of its users. Use https");
         }

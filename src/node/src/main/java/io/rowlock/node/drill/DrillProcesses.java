@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 record DrillProcesses(Path directory) {
 
     private static final Pattern SETTINGS = Pattern.compile(
-            "(?i)(_[a-z]+_|%[a-z]+\\.)?(rowlock|quarkus|smallrye|mp)[._].*|JDK_JAVA_OPTIONS|JAVA_TOOL_OPTIONS|_JAVA_OPTIONS");
+            "(?i)(_[a-z]+_|%[a-z]+\\.)?(rowlock|kafka|quarkus|smallrye|mp)[._].*|JDK_JAVA_OPTIONS|JAVA_TOOL_OPTIONS|_JAVA_OPTIONS");
 
     /** What a connection to an S3 server may need. */
     private static final Pattern NETWORK_PROPERTIES = Pattern.compile("(javax\\.net\\.ssl|https?|aws)\\..*");

@@ -229,11 +229,21 @@ class NodeProcessIT {
     }
 
     @Test
-    void readsAFileFromAWindowsEditorAndNamesKafkasSettings() throws Exception {
+    void aSettingWithoutAnEffectStopsTheStart() throws Exception {
+        try (NodeProcess node = start("num.partitions=3", "colour=blue")) {
+            assertThat(node.awaitExit()).isEqualTo(ExitCode.CONFIGURATION.code());
+            assertThat(String.join("\n", node.output()))
+                    .contains("write rowlock.broker.num.partitions", "colour on the command line would be ignored")
+                    .doesNotContain("\tat ");
+        }
+    }
+
+    @Test
+    void readsAFileFromAWindowsEditor() throws Exception {
         Files.writeString(
                 Files.createDirectories(directory.resolve("config")).resolve("application.properties"),
-                "\ufeffquarkus.http.host=\"127.0.0.1\"\r\nrowlock.data-dir=data # default\r\nlog.retention.hours=-1\r\n");
-        try (NodeProcess node = start("num.partitions=3", "colour=blue")) {
+                "\ufeffquarkus.http.host=\"127.0.0.1\"\r\nrowlock.data-dir=data # default\r\n");
+        try (NodeProcess node = start()) {
             assertThat(node.awaitReady())
                     .contains(
                             "version " + Version.number(),
@@ -243,10 +253,7 @@ class NodeProcessIT {
             CompletableFuture<Void> probes = CompletableFuture.runAsync(() -> connectUntilRefused(node.httpPort()));
             assertThat(node.terminate()).isEqualTo(143);
             probes.get();
-            assertThat(String.join("\n", node.output()))
-                    .contains("write rowlock.broker.log.retention.hours", "write rowlock.broker.num.partitions")
-                    .contains("colour on the command line is ignored")
-                    .doesNotContain("\tat ");
+            assertThat(String.join("\n", node.output())).doesNotContain("\tat ");
         }
     }
 

@@ -8,6 +8,7 @@ import io.quarkus.tls.TlsConfigurationRegistry;
 import io.rowlock.broker.cluster.link.LinkDefinition;
 import io.rowlock.node.config.NodeKeys;
 import io.rowlock.node.config.NodeSettings;
+import io.rowlock.node.config.Remarks;
 import io.rowlock.protocol.link.LinkSettingNames;
 import io.rowlock.store.database.Pools;
 import io.rowlock.testkit.TestCertificate;
@@ -70,7 +71,7 @@ class ConfiguredCertificatesTest {
         try {
             ConfiguredCertificates certificates = new ConfiguredCertificates(registry, config, pools, vertx);
             certificates.start(
-                    NodeSettings.read(config, files::resolve, warning -> {}), () -> List.of(link), Instant.now());
+                    NodeSettings.read(config, files::resolve, new Remarks()), () -> List.of(link), Instant.now());
 
             assertThat(certificates.uses().stream()
                             .filter(use -> !use.label().equals("JVM"))

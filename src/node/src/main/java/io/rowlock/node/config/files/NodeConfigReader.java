@@ -4,6 +4,7 @@ import io.quarkus.runtime.configuration.ConfigUtils;
 import io.rowlock.node.config.ConfigFailures;
 import io.rowlock.node.config.NodeKeys;
 import io.rowlock.node.config.NodeSettings;
+import io.rowlock.node.config.Remarks;
 import io.rowlock.node.config.ValueParser;
 import io.rowlock.ports.RealDisk;
 import io.rowlock.ports.settings.InvalidConfigException;
@@ -19,7 +20,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +28,7 @@ import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -37,9 +38,24 @@ public final class NodeConfigReader {
     /**
      * The validated settings, and warnings to log.
      *
+     * @param unused names each setting that would have no effect
      * @param databaseLogin reads the driver's properties for an external PostgreSQL, including the password
      */
-    public record Result(NodeSettings settings, List<String> warnings, Supplier<Map<String, String>> databaseLogin) {}
+    public record Result(
+            NodeSettings settings,
+            List<String> warnings,
+            List<String> unused,
+            Supplier<Map<String, String>> databaseLogin) {
+
+        /** @throws InvalidConfigException if a setting would have no effect */
+        public void requireAllUsed() {
+            if (!unused.isEmpty()) {
+                throw new InvalidConfigException(unused.stream()
+                        .map(text -> text.endsWith("?") ? text : text + ".")
+                        .collect(Collectors.joining("\n")));
+            }
+        }
+    }
 
     private static final Pattern ESCAPED_DOLLAR = Pattern.compile("[$\\\\]\\$(?!\\{)");
 
@@ -91,8 +107,9 @@ public final class NodeConfigReader {
                 files.add(installation.sources(files));
             }
             SmallRyeConfig config = withDefaults(sources.get().withSources(files.overlays()));
-            List<String> warnings = new ArrayList<>(files.warnings());
-            new UnreadFiles(new RealDisk(), workingDirectory, files.paths(), warnings::add)
+            Remarks remarks = new Remarks();
+            files.warnings().forEach(remarks::warn);
+            new UnreadFiles(new RealDisk(), workingDirectory, files.paths(), remarks)
                     .check(config.getOptionalValues("quarkus.config.locations", String.class)
                             .orElse(List.of()));
             checkLogFile(config, workingDirectory);
@@ -100,7 +117,7 @@ public final class NodeConfigReader {
             Function<String, Path> resolver = installation != null && isUnset(config, NodeKeys.DATA_DIR.name())
                     ? written -> installation.dataDirectory()
                     : directory::resolve;
-            return read(config, resolver, argumentNames, warnings);
+            return read(config, resolver, argumentNames, remarks);
         } catch (IllegalArgumentException | IllegalStateException | NoSuchElementException e) {
             throw explained(e);
         }
@@ -154,7 +171,7 @@ public final class NodeConfigReader {
 
     static Result read(SmallRyeConfig config) {
         DataDirectory directory = dataDirectory(config, Path.of("").toAbsolutePath());
-        return read(config, directory::resolve, List.of(), new ArrayList<>());
+        return read(config, directory::resolve, List.of(), new Remarks());
     }
 
     private static boolean isUnset(SmallRyeConfig config, String key) {
@@ -172,11 +189,12 @@ public final class NodeConfigReader {
             SmallRyeConfig config,
             Function<String, Path> dataDirectory,
             Collection<String> argumentNames,
-            List<String> warnings) {
-        new SettingNames(config, argumentNames, warnings::add).check();
-        checkValues(config, warnings);
-        NodeSettings settings = NodeSettings.read(config, dataDirectory, warnings::add);
-        return new Result(settings, warnings, () -> DriverLogin.ofCluster(config, settings));
+            Remarks remarks) {
+        new SettingNames(config, argumentNames, remarks).check();
+        checkValues(config, remarks);
+        NodeSettings settings = NodeSettings.read(config, dataDirectory, remarks);
+        return new Result(
+                settings, remarks.warnings(), remarks.unused(), () -> DriverLogin.ofCluster(config, settings));
     }
 
     private static String text(SmallRyeConfig config, String key, String fallback) {
@@ -184,7 +202,7 @@ public final class NodeConfigReader {
     }
 
     /** SmallRye treats an optional setting with an unresolved reference as unset, which would silently select the default. */
-    private static void checkValues(SmallRyeConfig config, List<String> warnings) {
+    private static void checkValues(SmallRyeConfig config, Remarks remarks) {
         for (String key : KnownKeys.rowlockAndQuarkusKeys(config)) {
             ConfigValue value = config.getConfigValue(key);
             for (ConfigValidationException.Problem problem : value.getProblems()) {
@@ -199,17 +217,17 @@ public final class NodeConfigReader {
             }
             String literal = Objects.requireNonNullElse(SecretValues.literal(key, config::getConfigValue), "");
             if (SecretValues.appliesTo(key) && literal.contains("${")) {
-                warnings.add(key + " is taken as written, including a ${...} that names no variable");
+                remarks.warn(key + " is taken as written, including a ${...} that names no variable");
             } else if (!SecretValues.appliesTo(key)
                     && ESCAPED_DOLLAR.matcher(literal).find()) {
-                warnings.add(key + " has $$ or \\$, which is read as one $: write $$$$ for two");
+                remarks.warn(key + " has $$ or \\$, which is read as one $: write $$$$ for two");
             }
             boolean secret = SettingText.isSecret(key)
                     || (key.equals(NodeKeys.DATABASE_URL.name())
                             && text != null
                             && ValueCleanup.containsPassword(text));
             if (secret && text != null && ValueCleanup.looksDecorated(text)) {
-                warnings.add(
+                remarks.warn(
                         key
                                 + " has quotes, blanks or a # remark, which count as part of the secret: remove them if they are not");
             }

@@ -1,5 +1,6 @@
 package io.rowlock.node.config.files;
 
+import io.rowlock.node.config.Remarks;
 import io.rowlock.ports.Disk;
 import io.rowlock.ports.settings.InvalidConfigException;
 import io.rowlock.ports.settings.SettingsFile;
@@ -10,10 +11,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
-/** Warns about Kafka's settings files and others that the node does not read. */
+/** Finds Kafka's settings files and others that the node does not read. Only in {@code config} are they surely meant for the node. */
 final class UnreadFiles {
 
     private static final Pattern KAFKAS = Pattern.compile("(?i)(server|broker|kafka)([-_.]?\\d+)?\\.properties");
@@ -21,14 +21,14 @@ final class UnreadFiles {
     private final Disk disk;
     private final Path workingDirectory;
     private final Set<Path> read;
-    private final Consumer<String> warnings;
+    private final Remarks remarks;
 
     /** @param read the files that the node reads */
-    UnreadFiles(Disk disk, Path workingDirectory, Set<Path> read, Consumer<String> warnings) {
+    UnreadFiles(Disk disk, Path workingDirectory, Set<Path> read, Remarks remarks) {
         this.disk = disk;
         this.workingDirectory = workingDirectory;
         this.read = read;
-        this.warnings = warnings;
+        this.remarks = remarks;
     }
 
     /** @param locations the value of {@code quarkus.config.locations} */
@@ -40,7 +40,7 @@ final class UnreadFiles {
             if (!location.contains(":")) {
                 Path path = workingDirectory.resolve(location).normalize();
                 if (read.stream().noneMatch(file -> file.startsWith(path))) {
-                    warnings.accept("quarkus.config.locations names " + path
+                    remarks.unused("quarkus.config.locations names " + path
                             + ", which is not read: it must exist, and file names must end in .properties");
                 }
             }
@@ -56,8 +56,16 @@ final class UnreadFiles {
             if (KAFKAS.matcher(name).matches()) {
                 checkKafkas(file);
             } else if (name.startsWith("application.")) {
-                warnings.accept(notRead(file));
+                report(file, notRead(file));
             }
+        }
+    }
+
+    private void report(Path file, String text) {
+        if (file.startsWith(workingDirectory.resolve("config"))) {
+            remarks.unused(text);
+        } else {
+            remarks.warn(text);
         }
     }
 
@@ -68,7 +76,7 @@ final class UnreadFiles {
             return List.of();
         } catch (IOException e) {
             if (directory.endsWith("config")) {
-                warnings.accept(
+                remarks.unused(
                         directory + " cannot be listed, so settings in it may be ignored: check its permissions");
             }
             return List.of();
@@ -83,18 +91,18 @@ final class UnreadFiles {
     }
 
     private void checkKafkas(Path file) {
-        warnings.accept(notRead(file));
+        report(file, notRead(file));
         try {
             for (String key : SettingsFile.read(disk, file, KnownKeys::rejectsLoneBackslash)
                     .values()
                     .keySet()) {
                 String advice = SettingNameHints.ofKey(key);
                 if (advice != null) {
-                    warnings.accept(key + " in " + file + " is ignored: " + advice);
+                    report(file, key + " in " + file + " would be ignored: " + advice);
                 }
             }
         } catch (InvalidConfigException e) {
-            warnings.accept(String.valueOf(e.getMessage()));
+            remarks.warn(String.valueOf(e.getMessage()));
         }
     }
 }

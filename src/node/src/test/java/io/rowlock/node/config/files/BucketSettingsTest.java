@@ -43,7 +43,7 @@ class BucketSettingsTest {
         NodeConfigReader.Result result = node.read(PREFIX + "region=eu-west-1");
 
         assertThat(result.settings().bucket()).isNull();
-        assertThat(result.warnings()).singleElement().asString().startsWith(PREFIX + "region is ignored");
+        assertThat(result.unused()).singleElement().asString().startsWith(PREFIX + "region would be ignored");
     }
 
     @Test
@@ -151,10 +151,10 @@ class BucketSettingsTest {
         assertThat(isTieringEnabled(node.read(SWITCH + "=false"))).isFalse();
         assertThat(isTieringEnabled(node.read(URL))).isTrue();
         assertThat(node.read(URL, SWITCH + "=true").warnings()).isEmpty();
-        assertThat(node.read(URL, SWITCH + "=false").warnings())
+        assertThat(node.read(URL, SWITCH + "=false").unused())
                 .singleElement()
                 .asString()
-                .contains("is ignored");
+                .contains("would be ignored");
         assertThatThrownBy(() -> node.read(SWITCH + "=true")).hasMessageContaining("set " + PREFIX + "url");
     }
 

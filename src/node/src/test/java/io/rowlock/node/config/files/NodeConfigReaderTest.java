@@ -57,6 +57,7 @@ class NodeConfigReaderTest {
     void ignoresTheVariablesOfTheCommandLine() {
         environment.put("ROWLOCK_CLI_BOOTSTRAP_SERVER", "127.0.0.1:19092");
         assertThat(read().warnings()).isEmpty();
+        assertThat(read().unused()).isEmpty();
     }
 
     @Test
@@ -87,6 +88,7 @@ class NodeConfigReaderTest {
                 .containsExactly(new SourceSettings(
                         "shop", "jdbc:postgresql://db/shop", "owner", "se,cret", Principal.user("shop")));
         assertThat(read().warnings()).isEmpty();
+        assertThat(read().unused()).isEmpty();
         environment.put("ROWLOCK_OUTBOX_SOURCES_SHOP_PRINCIPAL", "shop");
         assertThatThrownBy(this::read).hasMessageContaining("a principal such as User:shop");
     }
@@ -100,6 +102,7 @@ class NodeConfigReaderTest {
                 .map(SourceSettings::tableOwner)
                 .containsExactly(new SourceSettings("shop", "jdbc:postgresql://db/shop", "app", "secret", null));
         assertThat(read().warnings()).isEmpty();
+        assertThat(read().unused()).isEmpty();
         environment.put("ROWLOCK_OUTBOX_SOURCES_SHOP_URL", "jdbc:postgresql://db/shop?user=owner");
         assertThatThrownBy(this::read).hasMessageContaining("has credentials");
     }
@@ -111,16 +114,17 @@ class NodeConfigReaderTest {
                         .outboxSources())
                 .containsExactly(new SourceSettings("my-shop", "jdbc:postgresql://db/shop", null, "secret", null));
         assertThat(read().warnings()).isEmpty();
+        assertThat(read().unused()).isEmpty();
     }
 
     @Test
-    void warnsOfAVariableThatNamesNoOutboxSource() {
-        environment.put("ROWLOCK_OUTBOX_SOURCES_MY_SHOP_URL", "jdbc:postgresql://db/shop");
-        assertThat(read().settings().outboxSources()).isEmpty();
-        assertThat(read().warnings())
-                .singleElement()
-                .asString()
-                .contains("ROWLOCK_OUTBOX_SOURCES_MY_SHOP_URL is ignored");
+    void variablesAloneNameAnOutboxSourceWithAHyphen() {
+        environment.put("ROWLOCK_OUTBOX_SOURCES_STOCK_SERVICE_URL", "jdbc:postgresql://db/stock");
+        environment.put("ROWLOCK_OUTBOX_SOURCES_STOCK_SERVICE_PASSWORD", "secret");
+        assertThat(read().settings().outboxSources())
+                .containsExactly(
+                        new SourceSettings("stock-service", "jdbc:postgresql://db/stock", null, "secret", null));
+        assertThat(read().unused()).isEmpty();
     }
 
     @Test
@@ -148,6 +152,7 @@ class NodeConfigReaderTest {
                         new ListenerSettings("client", "127.0.0.1", 9092, new Endpoint("127.0.0.1", 9092, "PLAINTEXT")),
                         new ListenerSettings("peer", "127.0.0.1", 9093, new Endpoint("127.0.0.1", 9093, "PLAINTEXT")));
         assertThat(read().warnings()).isEmpty();
+        assertThat(read().unused()).isEmpty();
     }
 
     @Test
@@ -223,16 +228,15 @@ class NodeConfigReaderTest {
         assertThat(settings.broker().numPartitions()).isEqualTo(12);
         assertThat(client().advertised()).isEqualTo(new Endpoint("kafka.example", 19092, "PLAINTEXT"));
         assertThat(read().warnings()).isEmpty();
+        assertThat(read().unused()).isEmpty();
     }
 
     @Test
-    void anUnknownVariableIsAWarning() {
+    void theVariablesOfAKubernetesServiceAreNoSettings() {
         environment.put("ROWLOCK_PORT", "tcp://10.0.0.1:9092");
         environment.put("ROWLOCK_SERVICE_HOST", "10.0.0.1");
         environment.put("OTHER_ROWLOCK_PORT", "1");
-        assertThat(read().warnings())
-                .hasSize(2)
-                .allSatisfy(warning -> assertThat(warning).contains("is not a Rowlock setting"));
+        assertThat(read().unused()).isEmpty();
     }
 
     @ParameterizedTest

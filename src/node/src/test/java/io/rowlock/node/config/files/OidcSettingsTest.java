@@ -39,7 +39,7 @@ class OidcSettingsTest {
         NodeConfigReader.Result result = node.read(CLIENT);
 
         assertThat(result.settings().oidc()).isNull();
-        assertThat(result.warnings()).singleElement().asString().startsWith(PREFIX + "client-id is ignored");
+        assertThat(result.unused()).singleElement().asString().startsWith(PREFIX + "client-id would be ignored");
     }
 
     @Test

@@ -42,17 +42,17 @@ class SettingNamesTest {
         "colour, not a Rowlock setting"
     })
     void namesAnIgnoredKeyWithItsSpelling(String key, String advice) {
-        assertThat(node.read(key + "=s3cret").warnings())
+        assertThat(node.read(key + "=s3cret").unused())
                 .singleElement()
                 .asString()
-                .startsWith(key + " in " + root.resolve(FILE) + " is ignored: ")
+                .startsWith(key + " in " + root.resolve(FILE) + " would be ignored: ")
                 .contains(advice)
                 .doesNotContain("s3cret");
     }
 
     @Test
     void doesNotPrintALineWithoutAValue() {
-        assertThat(node.read("s3cret").warnings()).singleElement().asString().doesNotContain("s3cret");
+        assertThat(node.read("s3cret").unused()).singleElement().asString().doesNotContain("s3cret");
     }
 
     @ParameterizedTest
@@ -62,14 +62,16 @@ class SettingNamesTest {
         "KAFKA_NODE_ID, write ROWLOCK_NODE_ID",
         "KAFKA_ADVERTISED_LISTENERS, ROWLOCK_LISTENERS_",
         "KAFKA_ADVERTISED_HOST_NAME, write ROWLOCK_LISTENERS_CLIENT_ADVERTISED_HOST",
-        "KAFKA_SSL_KEY_PASSWORD, configured under quarkus.tls",
+        "QUARKUS_TLS_KAFKA_KEY_STORE_PEM_0_KEY, replace its number",
+        "ROWLOCK_LISTENERS_MY_EDGE_PORT, name the listener with letters and digits only",
+        "ROWLOCK_OUTBOX_SOURCES_MY_SHOP_PASSWORD, no database of that name has a URL",
         "KAFKA_CFG_COLOUR, is not a Rowlock setting",
         "ROWLOCK_LOG_RETENTION_HOURS, write ROWLOCK_BROKER_LOG_RETENTION_HOURS",
         "ROWLOCK_NODEID, did you mean ROWLOCK_NODE_ID?"
     })
     void namesAnIgnoredVariableWithItsSpelling(String variable, String advice) {
         node.environment.put(variable, "s3cret");
-        assertThat(node.read().warnings())
+        assertThat(node.read().unused())
                 .singleElement()
                 .asString()
                 .contains(variable, advice)
@@ -91,6 +93,7 @@ class SettingNamesTest {
         node.environment.putAll(
                 Map.of("KAFKA_PORT", "tcp://10.0.0.1:9092", "KAFKA_CONTROLLER_PORT", "tcp://10.0.0.1:9093"));
         assertThat(node.read().warnings()).isEmpty();
+        assertThat(node.read().unused()).isEmpty();
     }
 
     @Test
@@ -100,18 +103,41 @@ class SettingNamesTest {
                 node.read("zone=east", "rowlock.rack=${zone}", "rowlock.node-id=${KAFKA_NODE_ID:1}");
         assertThat(result.settings().nodeId()).isEqualTo(5);
         assertThat(result.warnings()).isEmpty();
+        assertThat(result.unused()).isEmpty();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"config/server.properties", "config/kraft/server.properties", "server.properties"})
     void namesEachSettingOfKafkasFile(String name) {
         node.write(name, "\ufefflog.retention.hours=-1\nlog.dirs=/kafka\nssl.key.password=s3cret\n");
-        assertThat(node.read().warnings()).hasSize(4);
-        assertThat(String.join("\n", node.read().warnings()))
+        // Outside config, the file may belong to another program.
+        List<String> remarks =
+                name.startsWith("config") ? node.read().unused() : node.read().warnings();
+        assertThat(remarks).hasSize(4);
+        assertThat(String.join("\n", remarks))
                 .contains(
                         root.resolve(name) + " is not read",
                         "write rowlock.broker.log.retention.hours",
                         "write rowlock.data-dir")
                 .doesNotContain("s3cret");
+    }
+
+    @Test
+    void onlyWarnsOfAVariableThatKafkasClientsShare() {
+        node.environment.put("KAFKA_SSL_KEY_PASSWORD", "s3cret");
+        assertThat(node.read().unused()).isEmpty();
+        assertThat(node.read().warnings())
+                .singleElement()
+                .asString()
+                .contains("configured under quarkus.tls")
+                .doesNotContain("s3cret");
+    }
+
+    @Test
+    void aLoginWithoutTheUrlOfItsDatabaseIsUnused() {
+        assertThat(node.read("quarkus.datasource.username=rowlock").unused())
+                .singleElement()
+                .asString()
+                .contains("quarkus.datasource.jdbc.url is not set");
     }
 }

@@ -227,7 +227,6 @@ class SettingValuesTest {
     @CsvSource(delimiter = '|', textBlock = """
             rowlock.broker.default.replication.factor=3            | embedded PostgreSQL is the only node
             rowlock.broker.message.max.bytes=200M                  | socket.request.max.bytes limits requests
-            quarkus.datasource.username=me                         | quarkus.datasource.jdbc.url is not set
             """)
     void warnsAboutAValueThatWorksOnlyInPart(String line, String warning) {
         assertThat(node.read(line).warnings()).singleElement().asString().contains(warning);

@@ -135,7 +135,8 @@ class SettingsFilesTest {
     @ParameterizedTest
     @ValueSource(strings = {"config/application.yaml", "config/application.properties.txt", "application.properties"})
     void namesAFileThatIsNotRead(String name) {
-        assertThat(node.write(name, "rowlock.node-id=2").read().warnings())
+        NodeConfigReader.Result result = node.write(name, "rowlock.node-id=2").read();
+        assertThat(name.startsWith("config") ? result.unused() : result.warnings())
                 .containsExactly(
                         root.resolve(name) + " is not read: Rowlock takes key=value lines from " + root.resolve(FILE));
     }
@@ -143,13 +144,13 @@ class SettingsFilesTest {
     @Test
     void namesADirectoryInPlaceOfTheFile() throws IOException {
         Files.createDirectories(root.resolve(FILE));
-        assertThat(node.read().warnings()).singleElement().asString().contains("it is a directory");
+        assertThat(node.read().unused()).singleElement().asString().contains("it is a directory");
     }
 
     @Test
     void namesALocationThatIsNotRead() {
         Path missing = root.resolve("missing.properties");
-        assertThat(node.read("quarkus.config.locations=" + missing).warnings())
+        assertThat(node.read("quarkus.config.locations=" + missing).unused())
                 .singleElement()
                 .asString()
                 .contains(missing + ", which is not read");
