@@ -4,7 +4,14 @@
 image:
   repository: rowlock
   tag: latest
+  # Such as sha256:4f2a... It takes the place of the tag.
+  digest: ""
+  # Always, IfNotPresent or Never. Empty means Kubernetes' default.
+  pullPolicy: ""
   pullSecrets: []
+
+# Labels for every resource and pod, except the volume claims, which Kubernetes does not let a StatefulSet change.
+commonLabels: {}
 
 # The pod rowlock-0 is node 0. Changing this number is all that scaling takes: see docs/deploy/kubernetes.md#scale.
 nodes: 3
@@ -52,6 +59,7 @@ jobs:
 
 # Settings by their names in docs/reference/configuration.md, such as "rowlock.broker.num.partitions: 6".
 # By default, new topics get a replica on each node, up to 3. From 3 nodes on, min.insync.replicas is 2.
+# A name that would have no effect fails the rendering, or the node's start.
 # Kubernetes reads $$ in these values as one $. Take passwords from a Secret, with env.
 settings: {}
 
@@ -109,6 +117,10 @@ podAnnotations: {}
 # its own, so "auto" omits them in a new installation on OpenShift. Without them, the platform must assign an fsGroup.
 fixedIds: auto
 
+# Fields that add to or replace those of the nodes' and the Jobs' security contexts. Those already meet the standard "restricted".
+podSecurityContext: {}
+containerSecurityContext: {}
+
 # The time for a controlled shutdown, after which Kubernetes kills the node. From 3 nodes on, a node waits up to 40 s less
 # than this while its shutdown would leave a partition below min.insync.replicas.
 terminationGracePeriodSeconds: 120
@@ -130,6 +142,7 @@ postgresql:
     createSecret: true
     # Empty means a random password. Set one if your tool renders the chart without access to the cluster, as Argo CD does.
     password: ""
+    # A name with a tag or a digest.
     image: postgres:17
     storage:
       size: 5Gi
@@ -186,6 +199,21 @@ http:
   # Further host names, such as that of an Ingress.
   hosts: []
 
+# An Ingress for the console, the HTTP API and the schema registry. It needs http.expose.
+ingress:
+  enabled: false
+  host: ""
+  # Empty means the cluster's default class.
+  className: ""
+  # A secret with the keys tls.crt and tls.key for the host.
+  tlsSecret: ""
+  # The namespace of the controller's pods, which the network policy admits.
+  controllerNamespace: ""
+  # With security.enabled, the controller must use HTTPS to the nodes. The chart tells ingress-nginx and HAProxy so.
+  annotations: {}
+  # Allows an Ingress whose users do not log in, or send their passwords without TLS.
+  allowInsecure: false
+
 # TLS between the nodes, which always authenticate each other.
 peerTls:
   # auto:     with security.enabled, TLS with keys that the nodes create themselves
@@ -218,6 +246,14 @@ networkPolicy:
   enabled: true
   # Prometheus may scrape the nodes from this namespace.
   monitoringNamespace: monitoring
+  # Lets the nodes reach only DNS, each other, the chart's PostgreSQL, and port 5432 in their own namespace and in those of clients.
+  # The Jobs reach only DNS and the nodes, and the bundled PostgreSQL reaches nothing.
+  egress:
+    enabled: false
+    # Required with security.serviceAccounts. The addresses of the API server, as "kubectl get endpointslice kubernetes" shows them.
+    apiServerRanges: []
+    # More rules for the nodes, in Kubernetes' syntax: for your own PostgreSQL, the bucket, links and an identity provider.
+    rules: []
 
 # A ServiceMonitor and a PrometheusRule for the Prometheus operator.
 monitoring:

@@ -212,6 +212,9 @@ The value "settings" over the chart's defaults.
 {{- $_ := set $settings "rowlock.http.enabled" false }}
 {{- end }}
 {{- $hosts := .Values.http.hosts }}
+{{- if (.Values.ingress).enabled }}
+{{- $hosts = append $hosts .Values.ingress.host | uniq }}
+{{- end }}
 {{- if and .Values.http.expose (not .Values.security.enabled) }}
 {{- $_ := set $settings "rowlock.http.allow-remote" true }}
 {{- $service := printf "rowlock.%s" .Release.Namespace }}
@@ -224,6 +227,13 @@ The value "settings" over the chart's defaults.
 {{- if $value }}
 {{- $_ := required "Set objectStorage.url to the bucket, such as s3://bucket/prefix" $.Values.objectStorage.url }}
 {{- $_ := set $settings (print "rowlock.object-storage." (kebabcase $name)) $value }}
+{{- end }}
+{{- end }}
+{{- range $name, $value := .Values.settings }}
+{{- if not (regexMatch "(?i)^(rowlock|quarkus|smallrye)[._]" $name) }}
+{{- fail (printf "The setting %s would be ignored. Names begin with rowlock. or quarkus., and those of Kafka's brokers with rowlock.broker. Put other variables in env." $name) }}
+{{- else if and (hasPrefix "rowlock.outbox.sources." $name) (not (regexMatch "^rowlock\\.outbox\\.sources\\.[A-Za-z0-9]+(-[A-Za-z0-9]+)*\\.[^.]+$" $name)) }}
+{{- fail (printf "The setting %s would name another database. Use only letters, digits and single hyphens in its name." $name) }}
 {{- end }}
 {{- end }}
 {{- $variables := list }}

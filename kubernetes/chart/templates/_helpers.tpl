@@ -1,6 +1,10 @@
 {{- define "rowlock.labels" -}}
-app.kubernetes.io/name: rowlock
-app.kubernetes.io/part-of: rowlock
+{{ merge (dict) (.Values.commonLabels | default dict) (dict "app.kubernetes.io/name" "rowlock" "app.kubernetes.io/part-of" "rowlock") | toYaml }}
+{{- end }}
+
+{{/* The labels of a pod. Takes a list of the chart's root, the labels that select the pod, and the user's own for it. */}}
+{{- define "rowlock.podLabels" -}}
+{{ merge (dict) (index . 1) (last . | default dict) ((first .).Values.commonLabels | default dict) | toYaml }}
 {{- end }}
 
 {{/* Selects the nodes' pods. A StatefulSet's selector is immutable, so a change here would break upgrades. */}}
@@ -32,7 +36,11 @@ app.kubernetes.io/component: node
 {{- end }}
 
 {{- define "rowlock.image" -}}
-{{ .Values.image.repository }}:{{ include "rowlock.text" .Values.image.tag }}
+{{- $image := .Values.image -}}
+image: {{ $image.repository }}{{ with $image.digest }}@{{ . }}{{ else }}:{{ include "rowlock.text" $image.tag }}{{ end }}
+{{- with $image.pullPolicy }}
+imagePullPolicy: {{ . }}
+{{- end }}
 {{- end }}
 
 {{/* The fields that decide where a pod of the image can run. */}}
@@ -131,6 +139,19 @@ fsGroup: {{ last . }}
 fsGroupChangePolicy: OnRootMismatch
 seccompProfile:
   type: RuntimeDefault
+{{- end }}
+
+{{/* A security context with the user's fields. Takes a list of the chart's context as text, and those fields. */}}
+{{- define "rowlock.withOwnFields" -}}
+{{- if last . }}{{ mergeOverwrite (fromYaml (first .)) (last .) | toYaml }}{{ else }}{{ first . }}{{ end }}
+{{- end }}
+
+{{- define "rowlock.nodePodSecurity" -}}
+{{ include "rowlock.withOwnFields" (list (include "rowlock.podSecurity" (list . "rowlock" 10001)) .Values.podSecurityContext) }}
+{{- end }}
+
+{{- define "rowlock.nodeContainerSecurity" -}}
+{{ include "rowlock.withOwnFields" (list (include "rowlock.containerSecurity" .) .Values.containerSecurityContext) }}
 {{- end }}
 
 {{- define "rowlock.containerSecurity" -}}

@@ -18,7 +18,7 @@ kind: Job
 metadata:
   name: rowlock-{{ .name }}{{ if not $hooks }}-{{ print $spec .content | sha256sum | trunc 10 }}{{ end }}
   labels:
-    {{- include "rowlock.labels" . | nindent 4 }}
+    {{- include "rowlock.labels" .root | nindent 4 }}
     app.kubernetes.io/component: {{ .name }}
   {{- if $hooks }}
   annotations:
@@ -46,7 +46,7 @@ ttlSecondsAfterFinished: 3600
 template:
   metadata:
     labels:
-      {{- merge (dict "app.kubernetes.io/name" "rowlock" "app.kubernetes.io/component" .name) ($jobs.podLabels | default dict) | toYaml | nindent 6 }}
+      {{- include "rowlock.podLabels" (list .root (dict "app.kubernetes.io/name" "rowlock" "app.kubernetes.io/component" .name) $jobs.podLabels) | nindent 6 }}
     {{- with $jobs.podAnnotations }}
     annotations:
       {{- toYaml . | nindent 6 }}
@@ -62,10 +62,10 @@ template:
     {{- trim . | nindent 4 }}
     {{- end }}
     securityContext:
-      {{- include "rowlock.podSecurity" (list .root "rowlock" 10001) | nindent 6 }}
+      {{- include "rowlock.nodePodSecurity" .root | nindent 6 }}
     containers:
       - name: rowlock
-        image: {{ include "rowlock.image" .root }}
+        {{- include "rowlock.image" .root | nindent 8 }}
         command:
           - bash
           - -c
@@ -94,7 +94,7 @@ template:
         resources:
           {{- $jobs.resources | default dict | toYaml | nindent 10 }}
         securityContext:
-          {{- include "rowlock.containerSecurity" . | nindent 10 }}
+          {{- include "rowlock.nodeContainerSecurity" .root | nindent 10 }}
         volumeMounts:
           {{- range $name, $source := $volumes }}
           - name: {{ $name }}

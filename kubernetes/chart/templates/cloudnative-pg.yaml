@@ -26,10 +26,17 @@
 {{- if eq .Values.antiAffinity "required" }}
 {{- $_ := merge $spec (dict "affinity" (dict "podAntiAffinityType" "required")) }}
 {{- end }}
+{{- with .Values.commonLabels }}
+{{- $_ := merge $spec (dict "inheritedMetadata" (dict "labels" .)) }}
+{{- end }}
 apiVersion: postgresql.cnpg.io/v1
 kind: Cluster
 metadata:
   name: rowlock-db
+  {{- with .Values.commonLabels }}
+  labels:
+    {{- toYaml . | nindent 4 }}
+  {{- end }}
   annotations:
     # Deleting a Cluster deletes its volumes, so "helm uninstall" leaves it.
     helm.sh/resource-policy: keep

@@ -29,6 +29,14 @@ spec:
               {{- include "rowlock.nodeLabels" . | nindent 14 }}
       ports:
         - port: peer
+    {{- if (.Values.ingress).enabled }}
+    - from:
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: {{ quote .Values.ingress.controllerNamespace }}
+      ports:
+        - port: {{ include "rowlock.httpScheme" . }}
+    {{- end }}
     # Health checks and metrics.
     - from:
         - podSelector: {}

@@ -4,6 +4,10 @@ apiVersion: v1
 kind: Secret
 metadata:
   name: {{ .Values.postgresql.secret }}
+  {{- with .Values.commonLabels }}
+  labels:
+    {{- toYaml . | nindent 4 }}
+  {{- end }}
   annotations:
     # PostgreSQL's volume survives "helm uninstall", so its password must too.
     helm.sh/resource-policy: keep

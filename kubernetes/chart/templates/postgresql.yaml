@@ -3,6 +3,10 @@ apiVersion: v1
 kind: Service
 metadata:
   name: rowlock-db
+  {{- with .Values.commonLabels }}
+  labels:
+    {{- toYaml . | nindent 4 }}
+  {{- end }}
 spec:
   clusterIP: None
   selector:
@@ -16,6 +20,10 @@ apiVersion: v1
 kind: Service
 metadata:
   name: rowlock-db-primary
+  {{- with .Values.commonLabels }}
+  labels:
+    {{- toYaml . | nindent 4 }}
+  {{- end }}
 spec:
   selector:
     app.kubernetes.io/name: rowlock-db
@@ -27,6 +35,10 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   name: rowlock-db
+  {{- with .Values.commonLabels }}
+  labels:
+    {{- toYaml . | nindent 4 }}
+  {{- end }}
 spec:
   serviceName: rowlock-db
   replicas: 1
@@ -36,7 +48,7 @@ spec:
   template:
     metadata:
       labels:
-        app.kubernetes.io/name: rowlock-db
+        {{- include "rowlock.podLabels" (list . (dict "app.kubernetes.io/name" "rowlock-db") dict) | nindent 8 }}
     spec:
       enableServiceLinks: false
       automountServiceAccountToken: false
@@ -45,6 +57,9 @@ spec:
       containers:
         - name: postgresql
           image: {{ .Values.postgresql.bundled.image }}
+          {{- with .Values.image.pullPolicy }}
+          imagePullPolicy: {{ . }}
+          {{- end }}
           {{- if .Values.security.enabled }}
           # The nodes require TLS. Their key gives the server no new power, because it already stores all users and ACLs.
           args: [postgres, -c, ssl=on, -c, ssl_cert_file=/tls/tls.crt, -c, ssl_key_file=/tls/tls.key]

@@ -23,10 +23,7 @@ spec:
   template:
     metadata:
       labels:
-        {{- include "rowlock.nodeLabels" . | nindent 8 }}
-        {{- with .Values.podLabels }}
-        {{- toYaml . | nindent 8 }}
-        {{- end }}
+        {{- include "rowlock.podLabels" (list . (include "rowlock.nodeLabels" . | fromYaml) .Values.podLabels) | nindent 8 }}
       {{- with .Values.podAnnotations }}
       annotations:
         {{- toYaml . | nindent 8 }}
@@ -69,10 +66,10 @@ spec:
               {{- include "rowlock.nodeLabels" . | nindent 14 }}
       {{- end }}
       securityContext:
-        {{- include "rowlock.podSecurity" (list . "rowlock" 10001) | nindent 8 }}
+        {{- include "rowlock.nodePodSecurity" . | nindent 8 }}
       containers:
         - name: rowlock
-          image: {{ include "rowlock.image" . }}
+          {{- include "rowlock.image" . | nindent 10 }}
           envFrom:
             - configMapRef:
                 name: rowlock-services
@@ -127,7 +124,7 @@ spec:
           resources:
             {{- toYaml .Values.resources | nindent 12 }}
           securityContext:
-            {{- include "rowlock.containerSecurity" . | nindent 12 }}
+            {{- include "rowlock.nodeContainerSecurity" . | nindent 12 }}
           volumeMounts:
             - name: data
               mountPath: /var/lib/rowlock

@@ -130,8 +130,8 @@ spec:
   template:
     metadata:
       labels:
-        app.kubernetes.io/name: rowlock
         app.kubernetes.io/component: node
+        app.kubernetes.io/name: rowlock
     spec:
       # Service links such as ROWLOCK_PORT would look like settings.
       enableServiceLinks: false

@@ -18,7 +18,7 @@
       <tarfileset dir="src/archive" prefix="${name}" includes="bin/*" filemode="755"/>
       <tarfileset dir="src/archive" prefix="${name}" includes="config/* systemd/*"/>
       <tarfileset dir="${generated}" prefix="${name}"/>
-      <tarfileset dir="../.." prefix="${name}" includes="README.md docs/**"/>
+      <tarfileset dir="../.." prefix="${name}" includes="README.md docs/** kubernetes/chart/**"/>
       <tarfileset dir="target/quarkus-app" prefix="${name}/lib"/>
     </tar>
     <checksum file="target/${name}.tar.gz" algorithm="SHA-256" fileext=".sha256" format="MD5SUM" forceoverwrite="true"/>

@@ -96,6 +96,7 @@ final class CustomResources {
                             "spec.bootstrap.pg_basebackup.source",
                             "spec.bootstrap.pg_basebackup.database",
                             "spec.bootstrap.pg_basebackup.owner",
+                            "spec.inheritedMetadata.labels.*",
                             "spec.postgresql.synchronous.method",
                             "spec.postgresql.synchronous.standbyNamesPre[]",
                             "spec.storage.size"),

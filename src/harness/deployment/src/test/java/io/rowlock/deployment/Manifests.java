@@ -5,6 +5,7 @@ import com.google.gson.JsonObject;
 import io.kubernetes.client.openapi.JSON;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1Container;
+import io.kubernetes.client.openapi.models.V1Ingress;
 import io.kubernetes.client.openapi.models.V1Job;
 import io.kubernetes.client.openapi.models.V1NetworkPolicy;
 import io.kubernetes.client.openapi.models.V1PodDisruptionBudget;
@@ -49,6 +50,7 @@ record Manifests(List<JsonObject> documents) {
                 V1ValidatingAdmissionPolicyBinding::validateJsonElement);
         rule("policy/v1/PodDisruptionBudget", V1PodDisruptionBudget.class, V1PodDisruptionBudget::validateJsonElement);
         rule("networking.k8s.io/v1/NetworkPolicy", V1NetworkPolicy.class, V1NetworkPolicy::validateJsonElement);
+        rule("networking.k8s.io/v1/Ingress", V1Ingress.class, V1Ingress::validateJsonElement);
         CustomResources.SHAPES.forEach((kind, shape) -> RULES.put(kind, shape::check));
     }
 

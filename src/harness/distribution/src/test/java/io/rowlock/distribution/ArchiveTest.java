@@ -57,6 +57,8 @@ class ArchiveTest {
                 Stream<Path> main = Files.list(archive.home().resolve("lib/lib/main"));
                 Stream<Path> boot = Files.list(archive.home().resolve("lib/lib/boot"))) {
             Stream<Path> jars = Stream.concat(main, boot);
+            assertThat(archive.home().resolve("kubernetes/chart/templates/statefulset.yaml"))
+                    .exists();
             List<String> notices = Files.readAllLines(archive.home().resolve("THIRD-PARTY-NOTICES.txt"));
             List<String> entries =
                     notices.stream().filter(line -> line.contains("@")).toList();
