@@ -505,6 +505,14 @@ import org.eclipse.microprofile.reactive.messaging.spi.Connector;
         description = "Whether a record that cannot be deserialized goes to the failure strategy. If false, its key or "
                 + "payload is null. Always true with `dead-letter-queue`")
 @ConnectorAttribute(
+        name = "unknown-types",
+        type = "string",
+        direction = INCOMING,
+        defaultValue = "fail",
+        description =
+                "What happens to a record whose type the payload's sealed interface does not permit: with `fail` it "
+                        + "goes to the failure strategy, and with `skip` the channel continues after it")
+@ConnectorAttribute(
         name = "key-deserialization-failure-handler",
         type = "string",
         direction = INCOMING,

@@ -2,11 +2,14 @@ package io.rowlock.connector.cdi;
 
 import io.rowlock.connector.compat.ForeignTypes;
 import io.rowlock.connector.config.ChannelSignatures;
+import io.rowlock.connector.config.DeclaredTypes;
 import io.rowlock.connector.config.TopicSelection;
+import io.rowlock.connector.converter.PayloadConverter;
 import io.rowlock.connector.serde.ChannelJson;
 import io.rowlock.connector.serde.Decoder;
 import io.rowlock.connector.serde.Encoder;
 import io.rowlock.connector.serde.PayloadClasses;
+import io.smallrye.reactive.messaging.MessageConverter;
 import jakarta.enterprise.inject.Any;
 import jakarta.enterprise.inject.spi.BeanManager;
 import java.lang.reflect.Method;
@@ -42,10 +45,38 @@ record JsonCheck(BeanManager beans) {
                         .getOrDefault(part + ".deserializer", Decoder.JSON_PREFIX)
                         .strip()
                         .startsWith(Decoder.JSON_PREFIX));
+        DeclaredTypes declared = DeclaredTypes.incoming(
+                new ChannelSignatures(beans), channel, Boolean.parseBoolean(attributes.get("batch")));
+        checkTypes(channel, declared.readAsJson(true, attributes), true, json);
+        if (attributes.containsKey("value.deserializer") || !hasOwnConverter()) {
+            checkTypes(channel, declared.readAsJson(false, attributes), true, json);
+        }
+    }
+
+    /** The application's converter may read a payload that no JSON library can. */
+    private boolean hasOwnConverter() {
+        return beans.getBeans(MessageConverter.class, Any.Literal.INSTANCE).stream()
+                .anyMatch(bean -> PayloadClasses.isOfApplication(bean.getBeanClass())
+                        && !bean.getBeanClass().getPackageName().equals(PayloadConverter.class.getPackageName()));
+    }
+
+    /** Rejects a type whose records no consumer could read. They would block their partitions. */
+    private static void checkTypes(String channel, List<Type> types, boolean isRead, ChannelJson json) {
+        for (Type type : types) {
+            String obstacle = json.obstacle(type, isRead);
+            if (obstacle != null) {
+                throw new IllegalArgumentException("Channel " + channel + " cannot " + (isRead ? "read " : "write ")
+                        + type.getTypeName() + " as JSON: " + obstacle);
+            }
+        }
     }
 
     void checkOutgoing(String channel, Map<String, String> attributes, ChannelJson json) {
         ChannelSignatures signatures = new ChannelSignatures(beans);
+        Predicate<String> isJson = part -> attributes
+                .getOrDefault(part + ".serializer", Encoder.JSON)
+                .strip()
+                .equals(Encoder.JSON);
         check(
                 "outgoing",
                 channel,
@@ -53,10 +84,10 @@ record JsonCheck(BeanManager beans) {
                 Stream.concat(
                         signatures.injectedTypes(channel).stream(),
                         signatures.outgoingMethods(channel).stream().map(Method::getGenericReturnType)),
-                part -> attributes
-                        .getOrDefault(part + ".serializer", Encoder.JSON)
-                        .strip()
-                        .equals(Encoder.JSON));
+                isJson);
+        DeclaredTypes declared = DeclaredTypes.outgoing(signatures, channel, false);
+        checkTypes(channel, isJson.test("key") ? declared.keys() : List.of(), false, json);
+        checkTypes(channel, isJson.test("value") ? declared.values() : List.of(), false, json);
     }
 
     /** @param isJson tests {@code key} or {@code value} */

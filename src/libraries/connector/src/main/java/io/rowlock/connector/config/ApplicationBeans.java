@@ -7,11 +7,15 @@ import io.rowlock.connector.CommitHandler;
 import io.rowlock.connector.DeserializationFailureHandler;
 import io.rowlock.connector.FailureHandler;
 import io.rowlock.connector.SerializationFailureHandler;
+import io.rowlock.connector.attribute.ConnectorAttributesIncomingConfiguration;
 import io.rowlock.connector.commit.CheckpointCommitHandler;
 import io.rowlock.connector.commit.FileCheckpointStore;
 import io.rowlock.connector.compat.ForeignTypes;
 import io.rowlock.connector.security.QuarkusTls;
 import io.rowlock.connector.serde.ChannelJson;
+import io.rowlock.connector.serde.RecordDecoder;
+import io.rowlock.connector.serde.SerdeWorker;
+import io.rowlock.connector.serde.UnknownTypes;
 import io.rowlock.connector.serde.UserClasses;
 import io.smallrye.common.annotation.Identifier;
 import jakarta.enterprise.context.Dependent;
@@ -20,6 +24,8 @@ import jakarta.enterprise.inject.Instance;
 import jakarta.enterprise.inject.literal.NamedLiteral;
 import jakarta.enterprise.inject.spi.BeanManager;
 import jakarta.inject.Inject;
+import java.lang.reflect.Type;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -74,6 +80,25 @@ public class ApplicationBeans {
         return new ChannelJson(
                 attributes,
                 type -> manager.createInstance().select(type).stream().findFirst());
+    }
+
+    public ChannelSignatures signatures() {
+        return new ChannelSignatures(manager);
+    }
+
+    /** @throws IllegalArgumentException if an attribute is invalid */
+    public RecordDecoder decoder(
+            ConnectorAttributesIncomingConfiguration config, Map<String, String> attributes, SerdeWorker worker) {
+        ChannelJson json = json(attributes);
+        List<Type> payloads = DeclaredTypes.incoming(signatures(), config.getChannel(), config.getBatch())
+                .readAsJson(false, attributes);
+        return new RecordDecoder(
+                config,
+                attributes,
+                this::deserializationFailures,
+                worker,
+                json,
+                UnknownTypes.of(config.getChannel(), config.getUnknownTypes(), payloads, json));
     }
 
     /** @throws IllegalArgumentException if Quarkus' TLS registry is missing, or has no such configuration */

@@ -14,6 +14,7 @@ import io.rowlock.connector.observability.ClientMeters;
 import io.rowlock.connector.serde.RecordDecoder;
 import io.rowlock.connector.serde.RecordDecoder.Decoded;
 import io.rowlock.connector.serde.SerdeWorker;
+import io.rowlock.connector.serde.SkippedRecordException;
 import io.rowlock.connector.sql.Database;
 import io.rowlock.connector.sql.DatabaseWatch;
 import io.rowlock.connector.sql.ExactlyOnce;
@@ -125,7 +126,7 @@ public final class InboxChannel implements Inbound {
                 },
                 work -> database.inOwnTransaction(work).subscribeAsCompletionStage());
         worker = new SerdeWorker(name);
-        decoder = new RecordDecoder(config, attributes, beans::deserializationFailures, worker, beans.json(attributes));
+        decoder = beans.decoder(config, attributes, worker);
         client = ClientConfigMapper.createClient(vertx, config, attributes, beans);
         client.connect();
         context = new ChannelContext(vertx);
@@ -268,8 +269,12 @@ public final class InboxChannel implements Inbound {
     private Uni<Void> settle(InboxClaim claim, @Nullable InboxGroup group, @Nullable Throwable nacked, long began) {
         String topic = setup.inbox().topic();
         boolean isStopping = isClosed || JvmExit.hasBegun();
-        metrics.processingEnded(topic, began, nacked);
+        boolean isSkipped = nacked instanceof SkippedRecordException;
+        metrics.processingEnded(topic, began, isSkipped ? null : nacked);
         metrics.oldest(null);
+        if (isSkipped) {
+            return claim.skip();
+        }
         if (group != null) {
             for (int joined = group.end(); joined > 0; joined--) {
                 metrics.processingStarted();

@@ -109,6 +109,14 @@ final class InboxClaim implements ClaimAttempt {
         isDone = true;
     }
 
+    /** Deletes a record that is not for this channel. If the database fails, the attempt does not count. */
+    Uni<Void> skip() {
+        return database.inOwnTransaction(record::take)
+                .replaceWithVoid()
+                .onFailure()
+                .recoverWithUni(cause -> release(cause, SqlFailures.isConflict(cause)));
+    }
+
     /** Returns the attempt if the record was not at fault, and that has not succeeded yet. An expired reservation would count as a crash. */
     Uni<Void> releaseIfOwed() {
         return owesRelease

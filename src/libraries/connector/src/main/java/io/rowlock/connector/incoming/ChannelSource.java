@@ -15,6 +15,7 @@ import io.rowlock.connector.observability.ChannelMetrics;
 import io.rowlock.connector.observability.ClientMeters;
 import io.rowlock.connector.serde.RecordDecoder;
 import io.rowlock.connector.serde.RecordDecoder.Decoded;
+import io.rowlock.connector.serde.SkippedRecordException;
 import io.rowlock.connector.sql.PositionHandler;
 import io.rowlock.connector.support.ChannelContext;
 import io.rowlock.connector.support.Timers;
@@ -320,6 +321,8 @@ final class ChannelSource {
         }
         try {
             return Uni.createFrom().item(create(ready, settlement));
+        } catch (SkippedRecordException e) {
+            return withoutMessage(outcomes.skipBegun(admitted));
         } catch (RuntimeException | Error e) {
             // Deserialization or the commit handler's metadata failed. The next record waits for the failure strategy,
             // so that a topic full of bad records cannot fill the producer's buffer with dead letters.

@@ -129,8 +129,7 @@ public final class IncomingChannel implements Inbound {
                 ? earlyAcks.resultsOf(name, receivers, this::failResult)
                 : null;
         worker = new SerdeWorker(name);
-        RecordDecoder decoder =
-                new RecordDecoder(config, attributes, beans::deserializationFailures, worker, beans.json(attributes));
+        RecordDecoder decoder = beans.decoder(config, attributes, worker);
         client = ClientConfigMapper.createClient(vertx, config, attributes, beans);
         client.connect();
         health = new ChannelHealth(config, client);

@@ -169,6 +169,12 @@ final class RecordOutcomes {
         return orFailChannel(admitted, handled);
     }
 
+    /** Like {@link #skip}, for a record that is in process. */
+    Uni<Void> skipBegun(AdmittedRecord admitted) {
+        recordOutcome(admitted, null);
+        return skip(admitted);
+    }
+
     /** Commits past a record that is not for this channel. Fails if the channel stops as a result. */
     Uni<Void> skip(AdmittedRecord admitted) {
         admitted.free();
@@ -177,6 +183,9 @@ final class RecordOutcomes {
             return Uni.createFrom().voidItem();
         }
         metadata(admitted);
+        if (positions != null) {
+            positions.skip(admitted.record);
+        }
         return orFailChannel(admitted, giveUp(admitted));
     }
 

@@ -17,12 +17,14 @@ import io.rowlock.connector.compat.ForeignTypes;
 import io.rowlock.connector.compat.SmallRyeMetadata;
 import io.rowlock.connector.compat.UpstreamRecord;
 import io.rowlock.connector.config.ApplicationBeans;
+import io.rowlock.connector.config.DeclaredTypes;
 import io.rowlock.connector.reply.ReplyConsumer;
 import io.rowlock.connector.serde.ChannelJson;
 import io.rowlock.connector.serde.Encoder;
 import io.rowlock.connector.serde.SerdeWorker;
 import io.rowlock.connector.support.ApiAccess;
 import io.smallrye.reactive.messaging.ce.OutgoingCloudEventMetadata;
+import java.lang.reflect.Type;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -82,15 +84,28 @@ final class RecordEncoder {
                 .filter(name -> !name.isEmpty())
                 .collect(Collectors.toSet());
         events = new BinaryCloudEvents(config);
-        keys = encoder(config.getKeySerializer().orElse(null), true, attributes, beans);
-        values = encoder(config.getValueSerializer().orElse(null), false, attributes, beans);
+        DeclaredTypes declared = DeclaredTypes.outgoing(beans.signatures(), config.getChannel(), false);
+        keys = encoder(config.getKeySerializer().orElse(null), true, declared.keys(), attributes, beans);
+        values = encoder(config.getValueSerializer().orElse(null), false, declared.values(), attributes, beans);
     }
 
     private Encoder encoder(
-            @Nullable String className, boolean isKey, Map<String, String> attributes, ApplicationBeans beans) {
+            @Nullable String className,
+            boolean isKey,
+            List<Type> declared,
+            Map<String, String> attributes,
+            ApplicationBeans beans) {
         Encoder encoder = className != null && className.strip().equals(Encoder.OBJECT_MAPPER)
-                ? Encoder.json(beans.json(Map.of(ChannelJson.ATTRIBUTE, ChannelJson.JACKSON)), attributes)
-                : Encoder.of(className, isKey, attributes, worker, beans.json(attributes));
+                ? Encoder.json(
+                        beans.json(Map.of(ChannelJson.ATTRIBUTE, ChannelJson.JACKSON))
+                                .writing(declared, isKey),
+                        attributes)
+                : Encoder.of(
+                        className,
+                        isKey,
+                        attributes,
+                        worker,
+                        beans.json(attributes).writing(declared, isKey));
         SerializationFailureHandler<Object> handler = beans.serializationFailures(
                 attributes.get((isKey ? "key" : "value") + "-serialization-failure-handler"));
         return handler == null

@@ -24,6 +24,7 @@ import io.rowlock.connector.queue.QueueOutcomes.InProcess;
 import io.rowlock.connector.serde.RecordDecoder;
 import io.rowlock.connector.serde.RecordDecoder.Decoded;
 import io.rowlock.connector.serde.SerdeWorker;
+import io.rowlock.connector.serde.SkippedRecordException;
 import io.rowlock.connector.support.ChannelContext;
 import io.rowlock.connector.support.Timers;
 import io.rowlock.ports.SystemClock;
@@ -103,7 +104,7 @@ public final class QueueChannel implements Inbound {
         // The attribute check has rejected patterns and fixed partitions.
         Subscription.Topics topics = (Subscription.Topics) TopicSelection.of(config, Set.of());
         worker = new SerdeWorker(name);
-        decoder = new RecordDecoder(config, attributes, beans::deserializationFailures, worker, beans.json(attributes));
+        decoder = beans.decoder(config, attributes, worker);
         client = ClientConfigMapper.createClient(vertx, config, attributes, beans);
         failures = FailureStrategy.of(config, attributes, client, beans, null);
         client.connect();
@@ -164,6 +165,10 @@ public final class QueueChannel implements Inbound {
             return Uni.createFrom()
                     .item(factory.message(
                             record, decoded.apply(record), null, List.of(message.choice), message::ack, message::nack));
+        } catch (SkippedRecordException e) {
+            return Uni.createFrom()
+                    .completionStage(message.skip())
+                    .replaceWith(Uni.createFrom().nullItem());
         } catch (RuntimeException | Error e) {
             // A failure strategy that fails has stopped the channel.
             return Uni.createFrom()

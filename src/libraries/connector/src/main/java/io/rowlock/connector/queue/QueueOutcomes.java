@@ -97,6 +97,11 @@ final class QueueOutcomes {
                     && unreadable.topicPartition().equals(acquired.record().topicPartition());
         }
 
+        /** Accepts a record that is not for this channel. Unlike an ack, that says nothing about an outage. */
+        CompletionStage<Void> skip() {
+            return end(AcknowledgeType.ACCEPT, null, null);
+        }
+
         /** Ends a record that cannot be deserialized. */
         CompletionStage<Void> unreadable(Throwable reason, @Nullable Metadata metadata) {
             if (failsChannel(reason)) {

@@ -38,9 +38,27 @@ public final class ChannelJson {
     /** Created on first use, because both libraries are optional, and a server creates channels before the application has started. */
     private volatile @Nullable JsonLibrary library;
 
+    private volatile @Nullable SealedJson sealedJson;
+    private final Map<Type, Boolean> haveSealedParts = new ConcurrentHashMap<>();
+
+    /** The types that the application's signatures declare for the written values. */
+    private final List<Type> declared;
+
+    private final boolean writesTypes;
+
+    private ChannelJson(ChannelJson original, List<Type> declared, boolean writesTypes) {
+        isJsonb = original.isJsonb;
+        isChosen = original.isChosen;
+        beans = original.beans;
+        this.declared = declared;
+        this.writesTypes = writesTypes;
+    }
+
     /** @throws IllegalArgumentException if the attribute names a library that is unknown or missing */
     public ChannelJson(Map<String, String> attributes, Beans beans) {
         this.beans = beans;
+        declared = List.of();
+        writesTypes = true;
         String name = attributes.get(ATTRIBUTE);
         isChosen = name != null && !name.isBlank();
         isJsonb = switch (name == null ? "" : name.strip()) {
@@ -62,6 +80,66 @@ public final class ChannelJson {
             throw new IllegalArgumentException(
                     "A channel uses " + library + ", which the application lacks. Add the dependency " + dependency);
         }
+    }
+
+    /**
+     * Returns the JSON for writing values of these declared types. A key gets its type only where it is declared as a sealed type, because
+     * its bytes select its partition.
+     */
+    public ChannelJson writing(List<Type> types, boolean isKey) {
+        return new ChannelJson(
+                this,
+                types,
+                !isKey
+                        || types.stream()
+                                .flatMap(type -> PayloadClasses.of(type).declaredClasses().stream())
+                                .anyMatch(SealedTypes::isSealed));
+    }
+
+    /** Says why no record of a declared type could be read, and what to change. Returns null if it can. */
+    public @Nullable String obstacle(Type payload, boolean isRead) {
+        boolean needsTypes = hasSealedParts(payload) || SealedTypes.isAbstract(SealedTypes.rawClass(payload));
+        return needsTypes && hasLibrary() ? sealedJson().obstacle(payload, isRead) : null;
+    }
+
+    /** Whether the JSON of a payload says which subtype it is. */
+    boolean hasTypes(Type payload) {
+        Class<?> type = SealedTypes.rawClass(payload);
+        // This runs at the start, and the application may yet change its mapper.
+        return PayloadClasses.isOfApplication(type)
+                && hasLibrary()
+                && library().sealedJson().hasTypes(type);
+    }
+
+    /** Returns the type that a payload names, if the declared type does not permit it. Otherwise returns null. */
+    @Nullable
+    String unknownType(byte[] bytes, Type type) {
+        try {
+            sealedJson().read(bytes, type);
+            return null;
+        } catch (UnknownTypeException e) {
+            return e.name();
+        } catch (IOException | RuntimeException reportedByTheDecoder) {
+            return null;
+        }
+    }
+
+    private boolean hasSealedParts(Type type) {
+        return haveSealedParts.computeIfAbsent(
+                type, any -> !SealedTypes.in(type).isEmpty());
+    }
+
+    private boolean hasLibrary() {
+        return isJsonb || ForeignTypes.HAS_JACKSON;
+    }
+
+    private SealedJson sealedJson() {
+        SealedJson known = sealedJson;
+        if (known == null) {
+            known = library().sealedJson();
+            sealedJson = known;
+        }
+        return known;
     }
 
     public boolean isJsonb() {
@@ -123,7 +201,7 @@ public final class ChannelJson {
     }
 
     private boolean matchesVertx() {
-        return !(isJsonb || ForeignTypes.HAS_JACKSON) || library().matchesVertx();
+        return !hasLibrary() || library().matchesVertx();
     }
 
     /**
@@ -132,7 +210,12 @@ public final class ChannelJson {
      * @throws SerializationException if the value cannot be written
      */
     byte[] writeByType(Object value) {
-        if (BasicFormat.forValue(value) == null && !matchesVertx()) {
+        if (BasicFormat.forValue(value) == null
+                && (!matchesVertx()
+                        || (hasLibrary()
+                                && writesTypes
+                                && (hasSealedParts(value.getClass())
+                                        || declared.stream().anyMatch(this::hasSealedParts))))) {
             return write(value);
         }
         checkAnnotations(value);
@@ -146,7 +229,7 @@ public final class ChannelJson {
      */
     public Object readByType(byte[] bytes, Type type) {
         if (type instanceof Class<?> simple && simple != Object.class) {
-            return BasicFormat.forType(simple) != null || matchesVertx()
+            return BasicFormat.forType(simple) != null || (matchesVertx() && !(hasLibrary() && hasSealedParts(simple)))
                     ? DefaultSerde.read(bytes, simple)
                     : read(bytes, simple);
         }
@@ -157,20 +240,42 @@ public final class ChannelJson {
     byte[] write(@Nullable Object value) {
         checkAnnotations(value);
         try {
-            return library().write(value);
+            return value == null || !writesTypes
+                    ? library().write(value)
+                    : sealedJson().write(value, genericType(value));
         } catch (IOException | RuntimeException e) {
             throw ApiAccess.get().serializationException("cannot write the value as JSON: " + e.getMessage(), e);
         }
     }
 
+    /** Returns the declared type of a value whose class has lost its type arguments, or null unless exactly one fits. */
+    private @Nullable Type genericType(Object value) {
+        Type found = null;
+        for (Type type : declared) {
+            if (SealedTypes.rawClass(type).isInstance(value)) {
+                if (found != null || !(type instanceof ParameterizedType)) {
+                    return null;
+                }
+                found = type;
+            }
+        }
+        return found;
+    }
+
     /** @throws SerializationException if the bytes are not JSON of this type */
     Object read(byte[] bytes, Type type) {
         try {
-            return library().read(bytes, type);
+            return hasSealedParts(type)
+                    ? sealedJson().read(bytes, type)
+                    : library().read(bytes, type);
         } catch (IOException | RuntimeException e) {
             throw ApiAccess.get()
                     .serializationException(
-                            "cannot deserialize the bytes as JSON of " + type.getTypeName() + ": " + e.getMessage(), e);
+                            "cannot deserialize the bytes as JSON of " + type.getTypeName() + ": " + e.getMessage()
+                                    + (e instanceof UnknownTypeException
+                                            ? ". Add the subtype, or set unknown-types=skip"
+                                            : ""),
+                            e);
         }
     }
 }

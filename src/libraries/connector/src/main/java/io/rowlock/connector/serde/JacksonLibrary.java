@@ -26,4 +26,9 @@ record JacksonLibrary(ObjectMapper mapper, boolean matchesVertx) implements Json
     public Object read(byte[] bytes, Type type) throws IOException {
         return mapper.readValue(bytes, mapper.constructType(type));
     }
+
+    @Override
+    public SealedJson sealedJson() {
+        return new JacksonSealedJson(mapper);
+    }
 }

@@ -13,4 +13,7 @@ interface JsonLibrary {
 
     /** Whether Vert.x's own methods have this library's settings. They also know Vert.x's types, but no generic ones. */
     boolean matchesVertx();
+
+    /** Returns a new writer and reader of sealed types, with this library's settings. */
+    SealedJson sealedJson();
 }

@@ -43,4 +43,9 @@ record JsonbLibrary(Jsonb jsonb) implements JsonLibrary {
     public boolean matchesVertx() {
         return false;
     }
+
+    @Override
+    public SealedJson sealedJson() {
+        return new JsonbSealedJson(this);
+    }
 }

@@ -21,13 +21,14 @@ public final class PayloadClasses {
 
     /** The wrappers of payloads and the superclasses of entities. Only their type arguments are the application's. */
     private static final Pattern LIBRARIES = Pattern.compile(
-            "(javax?|jakarta|com\\.fasterxml|org\\.(apache\\.kafka|eclipse\\.microprofile|hibernate|reactivestreams)"
+            "(javax?|jakarta|kotlinx?|com\\.fasterxml|org\\.(apache\\.kafka|eclipse\\.microprofile|hibernate|reactivestreams)"
                     + "|io\\.(helidon|quarkus|smallrye|vertx|rowlock\\.(client|shaded)))\\..*|io\\.rowlock\\.connector\\.\\w+");
 
     private static final int TYPES_MAX = 5_000;
 
     private final Set<Type> visited = new HashSet<>();
     private final Set<Class<?>> classes = new LinkedHashSet<>();
+    private final Set<Class<?>> declared = new LinkedHashSet<>();
     private boolean isOpen;
 
     private PayloadClasses() {}
@@ -42,6 +43,20 @@ public final class PayloadClasses {
         return Collections.unmodifiableSet(classes);
     }
 
+    /** The classes that a payload or a part is declared as, and those that they permit. A mere supertype is not among them. */
+    Set<Class<?>> declaredClasses() {
+        Set<Class<?>> all = new LinkedHashSet<>(declared);
+        declared.forEach(each -> all.addAll(SealedTypes.concrete(each)));
+        return all;
+    }
+
+    /** Whether a class is neither the JDK's nor that of a library which only carries payloads. */
+    public static boolean isOfApplication(Class<?> type) {
+        return type.getClassLoader() != null
+                && !type.isArray()
+                && !LIBRARIES.matcher(type.getName()).matches();
+    }
+
     /** Whether a part is declared as {@code Object}, an interface or a type variable, so that it may have further classes. */
     public boolean isOpen() {
         return isOpen;
@@ -49,6 +64,9 @@ public final class PayloadClasses {
 
     private void addValue(Type type) {
         isOpen |= type == Object.class || (type instanceof Class<?> simple && simple.isInterface());
+        if (isOfApplication(SealedTypes.rawClass(type))) {
+            declared.add(SealedTypes.rawClass(type));
+        }
         add(type);
     }
 
@@ -67,9 +85,7 @@ public final class PayloadClasses {
             addValue(array.getGenericComponentType());
         } else if (type instanceof Class<?> simple && simple.isArray()) {
             addValue(simple.getComponentType());
-        } else if (type instanceof Class<?> simple
-                && simple.getClassLoader() != null
-                && !LIBRARIES.matcher(simple.getName()).matches()) {
+        } else if (type instanceof Class<?> simple && isOfApplication(simple)) {
             addClass(simple);
         }
     }

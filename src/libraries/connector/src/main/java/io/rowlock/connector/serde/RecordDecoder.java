@@ -44,16 +44,22 @@ public final class RecordDecoder {
     private final @Nullable DeserializationFailureHandler<?> valueFailures;
     private final boolean failsOnUnreadable;
     private final boolean readsEvents;
+    private final @Nullable UnknownTypes unknownTypes;
     /** The record of each recent failure. A failed conversion returns to the channel only as the reason of a nack. */
     private final Map<Throwable, IncomingRecord> unreadable = Collections.synchronizedMap(new WeakHashMap<>());
 
-    /** @param failureHandlers finds a handler by its name, and returns null for null */
+    /**
+     * @param failureHandlers finds a handler by its name, and returns null for null
+     * @param unknownTypes null if the channel skips no record
+     */
     public RecordDecoder(
             ConnectorAttributesIncomingConfiguration config,
             Map<String, String> attributes,
             Function<@Nullable String, @Nullable DeserializationFailureHandler<?>> failureHandlers,
             SerdeWorker worker,
-            ChannelJson json) {
+            ChannelJson json,
+            @Nullable UnknownTypes unknownTypes) {
+        this.unknownTypes = unknownTypes;
         this.worker = worker;
         this.json = json;
         keys = config.getKeyDeserializer()
@@ -98,6 +104,10 @@ public final class RecordDecoder {
         try {
             Decoded decoded = decode(record);
             return () -> decoded;
+        } catch (SkippedRecordException e) {
+            return () -> {
+                throw e;
+            };
         } catch (RuntimeException | LinkageError e) {
             return () -> {
                 throw failure(e);
@@ -111,10 +121,16 @@ public final class RecordDecoder {
                 : ApiAccess.get().serializationException(cause.toString(), cause);
     }
 
-    /** @throws SerializationException if deserialization fails and the channel treats that as a failure */
+    /**
+     * @throws SerializationException if deserialization fails and the channel treats that as a failure
+     * @throws SkippedRecordException if the channel skips the record's type
+     */
     public Decoded decode(IncomingRecord record) {
         IncomingRecord unwrapped =
                 readsEvents && !record.headers().isEmpty() ? StructuredCloudEvents.read(record) : record;
+        if (unknownTypes != null) {
+            unknownTypes.check(unwrapped);
+        }
         List<RecordHeader> headers = mayBlock() ? new ArrayList<>(unwrapped.headers()) : unwrapped.headers();
         Object key = keys == null ? keyAs(unwrapped, String.class) : read(keys, unwrapped, headers, true);
         Object value = values == null ? unwrapped.value() : read(values, unwrapped, headers, false);

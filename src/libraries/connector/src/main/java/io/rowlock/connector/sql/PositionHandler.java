@@ -115,6 +115,14 @@ public final class PositionHandler implements CommitHandler, Redelivery {
         channel.claims.remove(record);
     }
 
+    /** Lets {@link #failed} pass a record that is not for this channel, although the channel repeats its failures. */
+    public void skip(IncomingRecord record) {
+        RecordClaim claim = channel.claims.get(record);
+        if (claim != null) {
+            claim.isSkipped = true;
+        }
+    }
+
     /** Returns at once, because the database may be down for longer than a rebalance may take. */
     @Override
     public Uni<Void> assigned(Consumer consumer, Set<TopicPartition> added) {
@@ -258,7 +266,7 @@ public final class PositionHandler implements CommitHandler, Redelivery {
         if (claim == null || !claim.partition.isActive()) {
             return Uni.createFrom().voidItem();
         }
-        if (channel.repeatsFailures) {
+        if (channel.repeatsFailures && !claim.isSkipped) {
             return rewind(consumer, claim.partition, null, claim.failure);
         }
         claim.state = State.FAILED;

@@ -37,6 +37,9 @@ public final class RecordClaim {
     volatile State state = State.DELIVERED;
     /** Whether the last transaction found the record unprocessed. */
     volatile boolean wasNew;
+    /** Whether the record is not for this channel, so that it has not failed. */
+    volatile boolean isSkipped;
+
     /** The copy for a dead-letter or retry topic. */
     volatile @Nullable OutgoingRecord copy;
     /** Why the position could not be advanced. */

@@ -66,7 +66,7 @@ public class SerdeProcessor {
         }
     }
 
-    private static Stream<Type> payloadTypes(ChannelUsage usage, boolean isIncoming) {
+    static Stream<Type> payloadTypes(ChannelUsage usage, boolean isIncoming) {
         return Stream.of(usage.type(), usage.reply())
                 .filter(Objects::nonNull)
                 .map(type -> RecordType.of(type, isIncoming, isIncoming))

@@ -14,6 +14,7 @@ import io.smallrye.mutiny.Multi;
 import io.smallrye.reactive.messaging.MutinyEmitter;
 import io.smallrye.reactive.messaging.Targeted;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import jakarta.enterprise.inject.Instance;
 import java.io.IOException;
@@ -39,6 +40,12 @@ class SerdeDetectionTest {
     record Order(String item) {}
 
     record Sku(String code) {}
+
+    sealed interface Event {
+        record Placed(Order order) implements Event {}
+
+        record Cancelled() implements Event {}
+    }
 
     static class SkuSerializer extends ObjectMapperSerializer<Sku> {}
 
@@ -81,6 +88,9 @@ class SerdeDetectionTest {
         @Outgoing("wildcard")
         abstract Message<?> order(Order order);
 
+        @Outgoing("placed")
+        abstract Multi<Event.Placed> placed();
+
         @Outgoing("json")
         abstract Multi<? extends Order> json();
     }
@@ -118,6 +128,21 @@ class SerdeDetectionTest {
     })
     void detectsTheSerdesOfASignature(String channel, boolean isIncoming, String expected) throws IOException {
         assertThat(detect(channel, isIncoming, Map.of())).isEqualTo(expected);
+    }
+
+    @Test
+    void aNativeExecutableKeepsTheHierarchyOfASealedPayload() throws IOException {
+        JsonArray config = SealedPayloadsProcessor.reflectionConfig(
+                List.of(new RowlockChannelBuildItem("placed", false), new RowlockChannelBuildItem("emitter", false)),
+                Index.of(Signatures.class));
+
+        assertThat(config)
+                .extracting(each -> ((JsonObject) each).getString("name"))
+                .containsExactly(
+                        Event.class.getName(),
+                        Event.Cancelled.class.getName(),
+                        Event.Placed.class.getName(),
+                        Order.class.getName());
     }
 
     @Test
