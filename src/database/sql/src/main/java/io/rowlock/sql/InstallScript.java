@@ -25,6 +25,7 @@ public final class InstallScript {
 
     private static final String PREREQUISITES = "functions/prerequisites";
     private static final String SHARED_COMMENTS = "comments/shared-views";
+    private static final String PUBLICATIONS = "tables/publications";
     private static final List<String> TABLES =
             List.of("tables/tables-1", "tables/tables-2", "tables/tables-3", "tables/tables-4");
 
@@ -44,13 +45,15 @@ public final class InstallScript {
             "inbox",
             "inbox-workers",
             "inbox-filling",
+            "publication-records",
+            "publication",
             "dropped");
 
     /** Replacing a view waits for each open transaction that has used it, such as that of pg_dump. A later part that changes one does so once. */
-    private static final Pattern VIEW = Pattern.compile("(?ms)^CREATE OR REPLACE VIEW (\\S+) AS(.*?;)$");
+    private static final Pattern VIEW = Pattern.compile("(?ms)^CREATE OR REPLACE VIEW (\\S+)( .*?;)$");
 
     private static final String VIEW_IF_MISSING =
-            "DO \\$\\$ BEGIN IF pg_catalog.to_regclass('$1') IS NULL THEN\nCREATE VIEW $1 AS$2\nEND IF; END \\$\\$;";
+            "DO \\$\\$ BEGIN IF pg_catalog.to_regclass('$1') IS NULL THEN\nCREATE VIEW $1$2\nEND IF; END \\$\\$;";
 
     /** An arbitrary key. Concurrent CREATE statements would fail despite IF NOT EXISTS. */
     private static final long ADVISORY_LOCK = 0x726f776c6f636b26L;
@@ -59,15 +62,14 @@ public final class InstallScript {
 
     /** The whole script. It has no transaction control and no commands of psql, so a migration tool can run it. */
     public static String text() {
-        String tables = TABLES.stream()
-                .map(name -> VIEW.matcher(part(name)).replaceAll(VIEW_IF_MISSING))
-                .collect(Collectors.joining("\n"));
+        String tables = TABLES.stream().map(InstallScript::tables).collect(Collectors.joining("\n"));
         return String.join(
                 "\n",
                 part("schema"),
                 part(PREREQUISITES),
                 tables,
                 sharedFunctions(),
+                tables(PUBLICATIONS),
                 part("functions/roles"),
                 part("functions/position"),
                 part("functions/copy"),
@@ -75,16 +77,21 @@ public final class InstallScript {
                 part("grants"));
     }
 
-    /** The functions, their rights and the views' comments for the cluster's database, whose tables and views come from migrations. */
+    /** The functions, their rights and the views' comments for the cluster's database, whose other tables and views come from migrations. */
     public static String forCluster() {
         return String.join(
                 "\n",
                 part(PREREQUISITES),
                 sharedFunctions(),
+                tables(PUBLICATIONS),
                 part("functions/cluster"),
                 part(SHARED_COMMENTS),
                 part("comments/cluster-views"),
                 part("grants"));
+    }
+
+    private static String tables(String name) {
+        return VIEW.matcher(part(name)).replaceAll(VIEW_IF_MISSING);
     }
 
     private static String sharedFunctions() {

@@ -92,6 +92,15 @@ public final class JdbcOutboxSource implements OutboxSource {
     private static final String RESET_POSITIONS = """
             SELECT rowlock.reset_position(g, t, p, o, v) FROM unnest(?::text[], ?::text[], ?::integer[], ?::bigint[], ?::bigint[]) AS r (g, t, p, o, v)""";
 
+    /** A trigger's first argument is its topic. Another role's trigger must not decide how a topic is created, so the rows must be its owner's. */
+    private static final String PUBLISHED_TOPICS = """
+            SELECT wanted FROM pg_catalog.unnest(?::text[]) AS wanted, pg_catalog.pg_trigger, pg_catalog.pg_class AS c
+            WHERE tgname = 'rowlock_publish' AND c.oid = tgrelid
+                AND position(pg_catalog.convert_to(wanted, 'UTF8') || pg_catalog.decode('00', 'hex') IN tgargs) = 1
+                AND EXISTS (
+                    SELECT FROM (SELECT topic, role_name FROM rowlock.outbox UNION ALL SELECT topic, role_name FROM rowlock.outbox_parked) AS o
+                    WHERE topic = wanted AND role_name = pg_catalog.pg_get_userbyid(relowner)::text OFFSET 0)""";
+
     private final Connections connections;
     private final boolean isAttached;
     private final JdbcSinkStore sinks;
@@ -375,6 +384,13 @@ public final class JdbcOutboxSource implements OutboxSource {
     public CompletionStage<List<ConsumerProgress>> progress(String name, List<TopicInfo> topics) {
         return connections.call(
                 connection -> new ProgressQuery(connections, connection, name).read(topics, isAttached));
+    }
+
+    @Override
+    public CompletionStage<Set<String>> publishedTopics(Set<String> topics) {
+        Object names = topics.toArray(String[]::new);
+        return connections.call(
+                connection -> Set.copyOf(query(connection, PUBLISHED_TOPICS, row -> row.getString(1), names)));
     }
 
     @Override

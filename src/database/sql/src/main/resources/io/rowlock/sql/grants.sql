@@ -7,7 +7,12 @@ DECLARE
     -- These check their caller themselves, or run with the caller's rights.
     for_all name[] := '{
         check_topic_name, close_inbox, consume_or_raise, dematerialize, discard_inbox_record, drop_inbox, grant_inbox, inbox_release, inbox_reserve,
-        inbox_reserve_many, inbox_take_many, inbox_take_reserved, materialize, materialize_as_owner, replay_inbox, retry, retry_inbox_record, revoke_inbox, set_xact, sink_begin,
+        inbox_reserve_many, inbox_take_many, inbox_take_reserved, materialize, materialize_as_owner,
+        publication_add, publication_backlog, publication_bind, publication_change, publication_check, publication_check_isolation, publication_check_key,
+        publication_close, publication_continue, publication_copy, publication_is_own, publication_key_has_changed, publication_list, publication_lock,
+        publication_open, publication_prefix, publication_reject_truncate, publication_remove, publication_same_key, publication_set_role,
+        publication_shape, publication_sql, publication_table, publication_triggers, publication_write, publish, publish_rows, unpublish,
+        replay_inbox, retry, retry_inbox_record, revoke_inbox, set_xact, sink_begin,
         sink_park, sink_records, sink_store_rows, sql_revision, table_add_guard, table_add_index, table_begin, table_check_copy, table_check_owner,
         table_confirm, table_continue, table_end, table_execute, table_guard, table_is_guard, table_is_trusted, table_key_type, table_last_retry, table_lock,
         table_lock_as_owner, table_marks, table_open, table_park, table_problem, table_release_name, table_report_outdated, table_resolve,

@@ -9,6 +9,7 @@ import io.rowlock.cli.terminal.Terminal;
 import io.rowlock.node.command.RowlockCommand;
 import io.rowlock.node.command.SettingArguments;
 import io.rowlock.node.command.sql.NodeGroupCommand;
+import io.rowlock.node.command.sql.PublishCommand;
 import io.rowlock.node.command.sql.SqlCommand;
 import io.rowlock.node.config.NodeSettings;
 import io.rowlock.ports.settings.InvalidConfigException;
@@ -67,6 +68,7 @@ public final class Rowlock {
     static List<Object> commands(Terminal terminal) {
         List<Object> commands = new ArrayList<>(ClientCommands.all(terminal));
         commands.replaceAll(each -> each instanceof GroupCommand ? new NodeGroupCommand(terminal) : each);
+        commands.add(new PublishCommand(terminal));
         commands.add(new SqlCommand(terminal));
         commands.add(new RebuildCommand());
         commands.add(new RestoreCommand(terminal));

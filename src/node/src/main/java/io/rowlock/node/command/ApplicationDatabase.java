@@ -38,11 +38,20 @@ public final class ApplicationDatabase {
      * @throws IllegalArgumentException if the URL or the password is invalid
      */
     public static SourceSettings settings(String url, @Nullable String username) {
+        return new SourceSettings("install", url, username, password(), null);
+    }
+
+    /**
+     * The value of {@code PGPASSWORD}.
+     *
+     * @throws IllegalArgumentException if it is invalid
+     */
+    public static @Nullable String password() {
         String password = System.getenv(PASSWORD);
         if (password != null && ProcessText.isDamaged(password)) {
             throw new IllegalArgumentException(PASSWORD + ProcessText.ADVICE);
         }
-        return new SourceSettings("install", url, username, password, null);
+        return password;
     }
 
     public String shownUrl() {

@@ -104,3 +104,12 @@ COMMENT ON COLUMN rowlock.v_sink_parked.value IS 'The record''s value.';
 COMMENT ON COLUMN rowlock.v_sink_parked.parked_at IS 'When the row was added.';
 COMMENT ON COLUMN rowlock.v_sink_parked.reason IS 'Why the row was added.';
 COMMENT ON COLUMN rowlock.v_sink_parked.message IS 'The details of that reason.';
+
+COMMENT ON VIEW rowlock.v_publications IS 'One row for each published table that the caller owns. The owner of the schema `rowlock` sees all.';
+COMMENT ON COLUMN rowlock.v_publications.table_name IS 'The table, with its schema.';
+COMMENT ON COLUMN rowlock.v_publications.topic IS 'Its topic.';
+COMMENT ON COLUMN rowlock.v_publications.columns IS 'The published columns, or null for all.';
+COMMENT ON COLUMN rowlock.v_publications.role_name IS 'The role that owned the table when it was published, and writes its records.';
+COMMENT ON COLUMN rowlock.v_publications.state IS '`copying` until all existing rows have reached the outbox, and then `copied`. `stopped` without the table or its trigger.';
+COMMENT ON COLUMN rowlock.v_publications.copied_rows IS 'The rows that the copy has read so far.';
+COMMENT ON COLUMN rowlock.v_publications.problem IS 'Why the topic may differ from the table, or why writes fail. Otherwise null.';

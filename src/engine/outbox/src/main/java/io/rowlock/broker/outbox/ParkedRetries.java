@@ -45,6 +45,7 @@ final class ParkedRetries {
 
     private final ParkedStore store;
     private final RowOrder order;
+    private final MissingTopics missing;
     private final RelayEnvironment environment;
     private final Executor thread;
     private final OutageLogger creationOutage;
@@ -70,7 +71,9 @@ final class ParkedRetries {
 
     private boolean areReturnedStalled;
 
-    ParkedRetries(ParkedStore store, RowOrder order, RelayEnvironment environment, Executor thread) {
+    ParkedRetries(
+            ParkedStore store, RowOrder order, MissingTopics missing, RelayEnvironment environment, Executor thread) {
+        this.missing = missing;
         this.store = store;
         this.order = order;
         this.environment = environment;
@@ -217,9 +220,7 @@ final class ParkedRetries {
             return;
         }
         isCreating = true;
-        environment
-                .autoCreation()
-                .createMissing(topics, Map.of(), image)
+        missing.create(topics, image)
                 .whenCompleteAsync(
                         (errors, failure) -> {
                             isCreating = false;

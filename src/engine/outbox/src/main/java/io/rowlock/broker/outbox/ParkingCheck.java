@@ -31,6 +31,7 @@ final class ParkingCheck {
     /** Bounds the memory. Further rows wait until these have left the outbox. */
     private static final int CHECKED_ROWS_MAX = 200_000;
 
+    private final MissingTopics missing;
     private final RelayEnvironment environment;
     private final Executor thread;
     private final OutageLogger outage;
@@ -38,7 +39,8 @@ final class ParkingCheck {
     private boolean refreshing;
     private boolean failing;
 
-    ParkingCheck(RelayEnvironment environment, Executor thread) {
+    ParkingCheck(MissingTopics missing, RelayEnvironment environment, Executor thread) {
+        this.missing = missing;
         this.environment = environment;
         this.thread = thread;
         this.outage = new OutageLogger(environment.clock(), LOG, "Refreshing the metadata for rejected outbox rows");
@@ -106,9 +108,7 @@ final class ParkingCheck {
             return CompletableFuture.completedFuture(Map.of());
         }
         // The second refresh finds topics that another node created first.
-        return environment
-                .autoCreation()
-                .createMissing(topics, Map.of(), environment.image().get())
+        return missing.create(topics, environment.image().get())
                 .thenCompose(errors -> environment.refresh().get().thenApply(any -> errors));
     }
 }

@@ -109,8 +109,9 @@ final class RelaySession {
         this.relayPartitions = new RelayPartitions(environment.clock(), environment.autoCreation());
         this.leaders = new LeaderClient(environment, pace.appends, thread);
         this.positions = new PositionRewind(name, source, environment, thread);
-        this.rejections = new ParkingCheck(environment, thread);
-        this.retries = new ParkedRetries(source.parked(), order, environment, thread);
+        MissingTopics missing = new MissingTopics(source, environment.autoCreation());
+        this.rejections = new ParkingCheck(missing, environment, thread);
+        this.retries = new ParkedRetries(source.parked(), order, missing, environment, thread);
     }
 
     /** Loads the unfinished work. After the refresh, a topic that the image lacks has been deleted. */

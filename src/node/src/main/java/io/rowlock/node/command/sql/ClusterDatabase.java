@@ -12,13 +12,16 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Properties;
 import java.util.logging.Level;
 import java.util.logging.Logger;
+import org.jspecify.annotations.Nullable;
 import org.postgresql.Driver;
 
 /** The database of a node's settings, and the node's login to it. */
@@ -56,6 +59,23 @@ final class ClusterDatabase {
         } catch (EmbeddedPostgresException e) {
             throw new CommandException(CommandException.Reason.UNAVAILABLE, String.valueOf(e.getMessage()), e);
         }
+    }
+
+    /** The same database, with another login. */
+    ClusterDatabase as(String username, @Nullable String password) {
+        Map<String, String> login = new HashMap<>();
+        properties.stringPropertyNames().forEach(name -> login.put(name, properties.getProperty(name)));
+        login.keySet().removeAll(List.of("password", "authenticationPluginClassName"));
+        login.put("user", username);
+        if (password != null) {
+            login.put("password", password);
+        }
+        return new ClusterDatabase(withoutLogin(url), login);
+    }
+
+    /** A login in a URL would override that in the driver's properties. */
+    static String withoutLogin(String url) {
+        return url.replaceAll("(?<=[?&])(user|password)=[^&]*&?", "");
     }
 
     Connection connect() {

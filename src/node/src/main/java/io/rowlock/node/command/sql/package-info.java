@@ -1,4 +1,4 @@
-/** The command {@code rowlock sql}, which runs statements in the cluster's database. */
+/** The commands that connect to a database with a node's settings, such as {@code rowlock sql}. */
 @NullMarked
 package io.rowlock.node.command.sql;
 

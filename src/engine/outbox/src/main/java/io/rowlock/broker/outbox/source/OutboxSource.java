@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +26,10 @@ public interface OutboxSource {
 
     /** The relay reads no more rows while its unconfirmed batches need more heap than this. */
     long PENDING_MEMORY_MAX = 64L << 20;
+
+    /** The settings of a published table's topic. It keeps each key's last record, and has room for the largest row of an outbox. */
+    Map<String, String> PUBLISHED_TOPIC_CONFIGS =
+            Map.of("cleanup.policy", "compact", "max.message.bytes", Integer.toString((8 << 20) + 1024));
 
     /**
      * The work that earlier relays left.
@@ -113,6 +118,11 @@ public interface OutboxSource {
      * @param name of this source
      */
     CompletionStage<List<ConsumerProgress>> progress(String name, List<TopicInfo> topics);
+
+    /** Returns those of the topics for which a published table has rows in the outbox. It may be called like {@link #consumersOf}. */
+    default CompletionStage<Set<String>> publishedTopics(Set<String> topics) {
+        return CompletableFuture.completedFuture(Set.of());
+    }
 
     /** Sets each position to an offset, unless it has changed since it was read. */
     CompletionStage<Void> resetPositions(Map<ConsumerPosition, Long> offsets);
