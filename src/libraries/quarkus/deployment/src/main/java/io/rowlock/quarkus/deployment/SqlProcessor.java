@@ -2,13 +2,18 @@ package io.rowlock.quarkus.deployment;
 
 import io.quarkus.arc.deployment.AdditionalBeanBuildItem;
 import io.quarkus.arc.deployment.AnnotationsTransformerBuildItem;
+import io.quarkus.arc.deployment.SyntheticBeansRuntimeInitBuildItem;
 import io.quarkus.deployment.Capabilities;
 import io.quarkus.deployment.Capability;
 import io.quarkus.deployment.annotations.BuildProducer;
 import io.quarkus.deployment.annotations.BuildStep;
+import io.quarkus.deployment.annotations.ExecutionTime;
+import io.quarkus.deployment.annotations.Produce;
+import io.quarkus.deployment.annotations.Record;
 import io.quarkus.deployment.builditem.GeneratedResourceBuildItem;
 import io.quarkus.deployment.builditem.LaunchModeBuildItem;
 import io.rowlock.quarkus.runtime.sql.DevDatabase;
+import io.rowlock.quarkus.runtime.sql.DevDatabaseRecorder;
 import io.rowlock.quarkus.runtime.sql.OutboxEmitters;
 import io.rowlock.quarkus.runtime.sql.ReactiveMethodInterceptor;
 import io.rowlock.quarkus.runtime.sql.SqlAttemptInterceptor;
@@ -21,6 +26,10 @@ import java.lang.reflect.Modifier;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.eclipse.microprofile.config.Config;
+import org.eclipse.microprofile.config.ConfigProvider;
 import org.jboss.jandex.AnnotationTransformation;
 import org.jboss.jandex.DotName;
 import org.jboss.jandex.MethodInfo;
@@ -109,6 +118,30 @@ public class SqlProcessor {
         if (hasSql(capabilities) && launch.getLaunchMode().isDevOrTest()) {
             resources.produce(new GeneratedResourceBuildItem(
                     DevDatabase.SCRIPT, InstallScript.text().getBytes(StandardCharsets.UTF_8)));
+        }
+    }
+
+    /** A datasource is a synthetic bean, so everything that uses one runs after this step. */
+    @BuildStep
+    @Record(ExecutionTime.RUNTIME_INIT)
+    @Produce(SyntheticBeansRuntimeInitBuildItem.class)
+    void installBeforeMigrations(
+            DevDatabaseRecorder recorder,
+            Capabilities capabilities,
+            LaunchModeBuildItem launch,
+            List<RowlockChannelBuildItem> channels) {
+        if (hasJta(capabilities) && launch.getLaunchMode().isDevOrTest()) {
+            Config config = ConfigProvider.getConfig();
+            recorder.prepare(
+                    channels.stream()
+                            .filter(channel -> Stream.of("exactly-once", "inbox", "outbox")
+                                    .flatMap(mode -> channel.configured(config, mode).stream())
+                                    .anyMatch(Boolean::parseBoolean))
+                            .map(channel ->
+                                    channel.configured(config, "datasource").orElse(DevDatabaseRecorder.DEFAULT))
+                            .collect(Collectors.toSet()),
+                    capabilities.isPresent(Capability.FLYWAY) || capabilities.isPresent(Capability.LIQUIBASE),
+                    DevDatabaseRecorder.withUrl());
         }
     }
 }

@@ -9,6 +9,9 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.List;
+import javax.sql.DataSource;
+import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
+import org.springframework.boot.autoconfigure.AbstractDependsOnBeanFactoryPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
@@ -36,6 +39,12 @@ final class EmbeddedRowlockConfiguration {
         EmbeddedBroker broker = EmbeddedBroker.start();
         broker.attachOutbox("application", database.getJdbcUrl(), database.getUsername(), database.getPassword());
         return broker;
+    }
+
+    /** Flyway, Liquibase and {@code schema.sql} may call the functions that the broker's bean installs. */
+    @Bean
+    static BeanFactoryPostProcessor rowlockBeforeMigrations() {
+        return new AbstractDependsOnBeanFactoryPostProcessor(DataSource.class, "rowlockBroker") {};
     }
 
     @Bean

@@ -6,6 +6,7 @@ import java.io.InputStream;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
+import java.sql.Driver;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -13,10 +14,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Properties;
+import java.util.ServiceLoader;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
-import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.ConfigProvider;
 import org.jspecify.annotations.Nullable;
 
@@ -35,17 +40,25 @@ public final class DevDatabase {
         boolean install(String script) throws SQLException;
     }
 
+    /** The applications' databases among the datasources of the running application. An empty name is the default datasource. */
+    static final Set<Optional<String>> PREPARED = ConcurrentHashMap.newKeySet();
+
     private DevDatabase() {}
+
+    public static Set<Optional<String>> prepared() {
+        return Set.copyOf(PREPARED);
+    }
 
     /** @param name null for the default datasource */
     static void prepare(@Nullable String name, DataSource source) {
-        prepare(name, script -> install(source, script));
+        prepare(name, script -> install(source.getConnection(), script));
     }
 
     static void prepare(@Nullable String name, Installer installer) {
         try (InputStream script = Thread.currentThread().getContextClassLoader().getResourceAsStream(SCRIPT)) {
             if (script != null && installer.install(new String(script.readAllBytes(), StandardCharsets.UTF_8))) {
                 attach(name);
+                PREPARED.add(Optional.ofNullable(name));
             }
         } catch (IOException | SQLException | RuntimeException e) {
             throw new IllegalStateException(
@@ -56,25 +69,53 @@ public final class DevDatabase {
         }
     }
 
+    /**
+     * Prepares a JDBC datasource before its pool exists, and so before anything can migrate it. Does nothing unless the configuration
+     * has its URL and its login.
+     */
+    static void prepareEarly(@Nullable String name) {
+        String url = setting(name, "jdbc.url").orElse("");
+        if (url.startsWith("jdbc:postgresql:")
+                && setting(name, "credentials-provider").isEmpty()
+                && !setting(name, "active").equals(Optional.of("false"))) {
+            prepare(name, script -> install(connect(name, url), script));
+        }
+    }
+
+    private static Connection connect(@Nullable String name, String url) throws SQLException {
+        Properties login = new Properties();
+        setting(name, "username").ifPresent(value -> login.setProperty("user", value));
+        setting(name, "password").ifPresent(value -> login.setProperty("password", value));
+        // DriverManager looks for drivers only once, and each start of the application may have another class loader.
+        for (Driver driver : ServiceLoader.load(Driver.class)) {
+            if (driver.acceptsURL(url)) {
+                return driver.connect(url, login);
+            }
+        }
+        throw new SQLException("No JDBC driver accepts the datasource's URL");
+    }
+
+    private static Optional<String> setting(@Nullable String name, String setting) {
+        return (name == null ? Stream.of("") : Stream.of(name + ".", '"' + name + "\"."))
+                .flatMap(prefix ->
+                        ConfigProvider.getConfig()
+                                .getOptionalValue("quarkus.datasource." + prefix + setting, String.class)
+                                .stream())
+                .findFirst();
+    }
+
     private static void attach(@Nullable String name) {
-        Config config = ConfigProvider.getConfig();
         // The Dev Service's BrokerService sets this key.
         Consumer<Properties> relay = DevConsoleManager.getGlobal("rowlock-relay "
-                + config.getOptionalValue("kafka.bootstrap.servers", String.class)
+                + ConfigProvider.getConfig()
+                        .getOptionalValue("kafka.bootstrap.servers", String.class)
                         .orElse(""));
         if (relay == null) {
             return;
         }
-        List<String> prefixes = name == null ? List.of("") : List.of(name + ".", '"' + name + "\".");
         Properties source = new Properties();
         Map.of("url", "jdbc.url", "reactive", "reactive.url", "username", "username", "password", "password")
-                .forEach((key, setting) -> prefixes.stream()
-                        .flatMap(prefix ->
-                                config
-                                        .getOptionalValue("quarkus.datasource." + prefix + setting, String.class)
-                                        .stream())
-                        .findFirst()
-                        .ifPresent(value -> source.setProperty(key, value)));
+                .forEach((key, setting) -> setting(name, setting).ifPresent(value -> source.setProperty(key, value)));
         if (source.remove("reactive") instanceof String reactive) {
             source.computeIfAbsent("url", any -> jdbcUrl(reactive));
         }
@@ -100,8 +141,8 @@ public final class DevDatabase {
      * Leaves a database alone if it has the functions, because its user may lack the right to replace them. Returns false for a
      * cluster's database, which its own nodes relay.
      */
-    private static boolean install(DataSource source, String script) throws SQLException {
-        try (Connection connection = source.getConnection();
+    private static boolean install(Connection connection, String script) throws SQLException {
+        try (connection;
                 Statement statement = connection.createStatement()) {
             try (ResultSet found = statement.executeQuery(FIND)) {
                 if (found.next()) {

@@ -1,0 +1,1 @@
+SELECT rowlock.produce('migrated', 'key', 'by a script');
