@@ -24,11 +24,13 @@ import io.rowlock.connector.incoming.Broadcast;
 import io.rowlock.connector.incoming.EarlyAcks;
 import io.rowlock.connector.incoming.Inbound;
 import io.rowlock.connector.incoming.IncomingChannel;
+import io.rowlock.connector.observability.Blockage;
 import io.rowlock.connector.observability.ChannelHealth;
 import io.rowlock.connector.outgoing.OutboxChannel;
 import io.rowlock.connector.outgoing.OutboxInterceptor;
 import io.rowlock.connector.outgoing.OutgoingChannel;
 import io.rowlock.connector.queue.QueueChannel;
+import io.rowlock.connector.sql.Database;
 import io.rowlock.connector.sql.ExactlyOnce;
 import io.rowlock.connector.sql.JdbcDatabase;
 import io.rowlock.connector.sql.OutboxDatabases;
@@ -250,6 +252,18 @@ public class RowlockConnector implements InboundConnector, OutboundConnector, He
         return sqlMethods;
     }
 
+    /** For the Quarkus extension's tests. */
+    public List<Blockage> blockages() {
+        return incoming.stream()
+                .flatMap(channel -> channel.blockages().stream())
+                .toList();
+    }
+
+    /** For the Quarkus extension's tests. */
+    public Database database(Optional<String> datasource) {
+        return sqlModes().checkpoints(ConnectorAttributes.NAME, datasource);
+    }
+
     SqlModes sqlModes() {
         return new SqlModes(
                 sqlRuntime.isResolvable() ? sqlRuntime.get() : null,
@@ -293,25 +307,27 @@ public class RowlockConnector implements InboundConnector, OutboundConnector, He
 
     @Override
     public HealthReport getStartup() {
-        return report(ChannelHealth::reportStartup);
+        return report(ChannelHealth::reportStartup).build();
     }
 
     @Override
     public HealthReport getReadiness() {
-        return report(ChannelHealth::reportReadiness);
+        return report(ChannelHealth::reportReadiness).build();
     }
 
     @Override
     public HealthReport getLiveness() {
-        return report(ChannelHealth::reportLiveness);
+        HealthReportBuilder report = report(ChannelHealth::reportLiveness);
+        beans.supervisor().stoppedChannels().forEach((channel, why) -> report.add(channel, false, why.toString()));
+        return report.build();
     }
 
-    private HealthReport report(BiConsumer<ChannelHealth, HealthReportBuilder> what) {
+    private HealthReportBuilder report(BiConsumer<ChannelHealth, HealthReportBuilder> what) {
         HealthReportBuilder report = HealthReport.builder();
         incoming.forEach(channel -> what.accept(channel.health(), report));
         outgoing.forEach(channel -> what.accept(channel.health(), report));
         outboxes.forEach(channel -> what.accept(channel.health(), report));
-        return report.build();
+        return report;
     }
 
     /** Closes incoming channels first, because their messages in process may still write to outgoing channels. */

@@ -17,6 +17,7 @@ import io.rowlock.connector.serde.RecordDecoder;
 import io.rowlock.connector.serde.SerdeWorker;
 import io.rowlock.connector.serde.UnknownTypes;
 import io.rowlock.connector.serde.UserClasses;
+import io.rowlock.connector.support.ChannelSupervisor;
 import io.smallrye.common.annotation.Identifier;
 import jakarta.enterprise.context.Dependent;
 import jakarta.enterprise.inject.Any;
@@ -69,7 +70,14 @@ public class ApplicationBeans {
     Instance<ChannelDefaults> defaults;
 
     @Inject
+    Instance<ChannelSupervisor> supervisors;
+
+    @Inject
     BeanManager manager;
+
+    public ChannelSupervisor supervisor() {
+        return supervisors.isResolvable() ? supervisors.get() : ChannelSupervisor.NONE;
+    }
 
     public String defaultGroupProtocol() {
         return defaults.isResolvable() ? defaults.get().groupProtocol() : "classic";
@@ -98,7 +106,8 @@ public class ApplicationBeans {
                 this::deserializationFailures,
                 worker,
                 json,
-                UnknownTypes.of(config.getChannel(), config.getUnknownTypes(), payloads, json));
+                UnknownTypes.of(config.getChannel(), config.getUnknownTypes(), payloads, json),
+                supervisor());
     }
 
     /** @throws IllegalArgumentException if Quarkus' TLS registry is missing, or has no such configuration */

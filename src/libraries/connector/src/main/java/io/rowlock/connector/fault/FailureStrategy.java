@@ -50,7 +50,7 @@ public interface FailureStrategy extends FailureHandler {
         }
         String group = ChannelGroup.of(config, attributes).orElse(null);
         return switch (strategy) {
-            case "fail" -> (record, reason, metadata) -> Uni.createFrom().failure(reason);
+            case "fail" -> (record, reason, metadata) -> beans.supervisor().stopped(config.getChannel(), reason);
             case "ignore" -> logging(config.getChannel(), "skipping", strategy);
             case "dead-letter-queue" -> deadLetters(config, new FailedRecordWriter(client, group, exactlyOnce));
             case "delayed-retry-topic" -> {

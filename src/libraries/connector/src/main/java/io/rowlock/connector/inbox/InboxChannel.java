@@ -133,7 +133,7 @@ public final class InboxChannel implements Inbound {
         factory = new MessageFactory(config, setup.inbox().group(), decoder, addsSmallRyeMetadata, telemetry, context);
         health = new ChannelHealth(config, client);
         health.stall("has not opened its inbox yet");
-        metrics = new ChannelMetrics(telemetry, name, new SystemClock());
+        metrics = new ChannelMetrics(telemetry, name, new SystemClock(), beans.supervisor());
         watch = new DatabaseWatch(
                 RelayWatch.ofInbox(setup.inbox(), new SystemClock()::monotonicNanos),
                 database,
@@ -267,10 +267,10 @@ public final class InboxChannel implements Inbound {
     }
 
     private Uni<Void> settle(InboxClaim claim, @Nullable InboxGroup group, @Nullable Throwable nacked, long began) {
-        String topic = setup.inbox().topic();
+        IncomingRecord record = claim.incoming();
         boolean isStopping = isClosed || JvmExit.hasBegun();
         boolean isSkipped = nacked instanceof SkippedRecordException;
-        metrics.processingEnded(topic, began, isSkipped ? null : nacked);
+        metrics.processingEnded(record, began, isSkipped ? null : nacked);
         metrics.oldest(null);
         if (isSkipped) {
             return claim.skip();
@@ -278,7 +278,7 @@ public final class InboxChannel implements Inbound {
         if (group != null) {
             for (int joined = group.end(); joined > 0; joined--) {
                 metrics.processingStarted();
-                metrics.processingEnded(topic, began, null);
+                metrics.processingEnded(record, began, null);
             }
             if (group.hasFailed() && !isStopping) {
                 groupSizeMax = group.repeat(claim, nacked);

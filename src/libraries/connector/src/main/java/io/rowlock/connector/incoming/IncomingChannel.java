@@ -24,6 +24,7 @@ import io.rowlock.connector.config.TopicSelection;
 import io.rowlock.connector.fault.DelayedRetryStrategy;
 import io.rowlock.connector.fault.FailureStrategy;
 import io.rowlock.connector.fault.RetryGroups;
+import io.rowlock.connector.observability.Blockage;
 import io.rowlock.connector.observability.ChannelHealth;
 import io.rowlock.connector.observability.ChannelMetrics;
 import io.rowlock.connector.observability.ClientMeters;
@@ -133,7 +134,7 @@ public final class IncomingChannel implements Inbound {
         client = ClientConfigMapper.createClient(vertx, config, attributes, beans);
         client.connect();
         health = new ChannelHealth(config, client);
-        metrics = new ChannelMetrics(telemetry, name, new SystemClock());
+        metrics = new ChannelMetrics(telemetry, name, new SystemClock(), beans.supervisor());
         failures = FailureStrategy.of(config, attributes, client, beans, exactlyOnce);
         ChannelContext context = new ChannelContext(vertx);
         Ordering ordering = Ordering.of(config, attributes);
@@ -449,6 +450,11 @@ public final class IncomingChannel implements Inbound {
                         .toList())
                 .andCollectFailures()
                 .replaceWithVoid();
+    }
+
+    @Override
+    public List<Blockage> blockages() {
+        return sources().stream().flatMap(source -> source.blockages().stream()).toList();
     }
 
     @Override

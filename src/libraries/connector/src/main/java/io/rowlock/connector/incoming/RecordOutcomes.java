@@ -128,7 +128,7 @@ final class RecordOutcomes {
     private void recordOutcome(AdmittedRecord admitted, @Nullable Throwable failure) {
         admitted.free();
         if (admitted.delivery.isFirstOutcome()) {
-            shared.metrics().processingEnded(admitted.record.topic(), admitted.delivery.startNanos(), failure);
+            shared.metrics().processingEnded(admitted.record, admitted.delivery.startNanos(), failure);
         }
     }
 

@@ -7,6 +7,8 @@ import io.opentelemetry.api.metrics.DoubleHistogram;
 import io.opentelemetry.api.metrics.LongUpDownCounter;
 import io.opentelemetry.api.metrics.Meter;
 import io.opentelemetry.api.metrics.ObservableDoubleGauge;
+import io.rowlock.client.IncomingRecord;
+import io.rowlock.connector.support.ChannelSupervisor;
 import io.rowlock.ports.Clock;
 import io.rowlock.positions.RelayWatch;
 import java.util.List;
@@ -27,6 +29,7 @@ public final class ChannelMetrics {
 
     private final String channel;
     private final Clock clock;
+    private final ChannelSupervisor supervisor;
     private final DoubleHistogram sending;
     private final DoubleHistogram processing;
     private final LongUpDownCounter inProcess;
@@ -39,6 +42,12 @@ public final class ChannelMetrics {
     private volatile @Nullable DoubleSupplier unservedSeconds;
 
     public ChannelMetrics(OpenTelemetry telemetry, String channel, Clock clock) {
+        this(telemetry, channel, clock, ChannelSupervisor.NONE);
+    }
+
+    /** @param supervisor learns of each record in process too */
+    public ChannelMetrics(OpenTelemetry telemetry, String channel, Clock clock, ChannelSupervisor supervisor) {
+        this.supervisor = supervisor;
         this.channel = channel;
         this.clock = clock;
         this.channelAttributes = Attributes.builder().put("channel", channel).build();
@@ -109,12 +118,14 @@ public final class ChannelMetrics {
     /** Counts a record that is delivered to the application. */
     public void processingStarted() {
         inProcess.add(1, channelAttributes);
+        supervisor.started(channel);
     }
 
     /** @param failure null for a record that was acknowledged */
-    public void processingEnded(String topic, long sinceNanos, @Nullable Throwable failure) {
+    public void processingEnded(IncomingRecord record, long sinceNanos, @Nullable Throwable failure) {
         inProcess.add(-1, channelAttributes);
-        processing.record(seconds(sinceNanos), attributes("process", topic, failure));
+        processing.record(seconds(sinceNanos), attributes("process", record.topic(), failure));
+        supervisor.ended(channel, record, failure);
     }
 
     /** @param startNanos when the oldest record in process was delivered, or null if there is none */

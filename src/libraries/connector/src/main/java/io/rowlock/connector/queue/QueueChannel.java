@@ -113,7 +113,7 @@ public final class QueueChannel implements Inbound {
         factory = new MessageFactory(
                 config, settings.consumer().groupId(), decoder, addsSmallRyeMetadata, telemetry, context);
         health = new ChannelHealth(config, client);
-        metrics = new ChannelMetrics(telemetry, name, new SystemClock());
+        metrics = new ChannelMetrics(telemetry, name, new SystemClock(), beans.supervisor());
         meters = ClientMeters.of("consumer", config);
         outcomes = new QueueOutcomes(name, consumer, settings, decoder, failures, metrics, this::fail);
         periodicCheck = Timers.SCHEDULER.scheduleWithFixedDelay(

@@ -125,7 +125,7 @@ final class QueueOutcomes {
                 AcknowledgeType type, @Nullable Throwable reason, @Nullable Metadata metadata) {
             if (inProcess.remove(this)) {
                 outages.remove(acquired);
-                metrics.processingEnded(acquired.record().topic(), startNanos, reason);
+                metrics.processingEnded(acquired.record(), startNanos, reason);
                 if (type == AcknowledgeType.REJECT && settings.hasFailureStrategy()) {
                     return reject(
                             reason == null ? new IllegalStateException("the application rejected " + this) : reason,
@@ -254,7 +254,7 @@ final class QueueOutcomes {
         List<AcquiredRecord> taken = new ArrayList<>();
         for (InProcess each : messages) {
             if (inProcess.remove(each)) {
-                metrics.processingEnded(each.acquired.record().topic(), each.startNanos, reason);
+                metrics.processingEnded(each.acquired.record(), each.startNanos, reason);
                 taken.add(each.acquired);
             }
         }

@@ -10,6 +10,7 @@ import io.rowlock.connector.cloudevents.StructuredCloudEvents;
 import io.rowlock.connector.compat.ForeignTypes;
 import io.rowlock.connector.compat.SmallRyeRecords;
 import io.rowlock.connector.support.ApiAccess;
+import io.rowlock.connector.support.ChannelSupervisor;
 import io.smallrye.mutiny.Uni;
 import io.smallrye.reactive.messaging.ce.IncomingCloudEventMetadata;
 import java.lang.reflect.Type;
@@ -45,6 +46,7 @@ public final class RecordDecoder {
     private final boolean failsOnUnreadable;
     private final boolean readsEvents;
     private final @Nullable UnknownTypes unknownTypes;
+    private final ChannelSupervisor supervisor;
     /** The record of each recent failure. A failed conversion returns to the channel only as the reason of a nack. */
     private final Map<Throwable, IncomingRecord> unreadable = Collections.synchronizedMap(new WeakHashMap<>());
 
@@ -58,7 +60,9 @@ public final class RecordDecoder {
             Function<@Nullable String, @Nullable DeserializationFailureHandler<?>> failureHandlers,
             SerdeWorker worker,
             ChannelJson json,
-            @Nullable UnknownTypes unknownTypes) {
+            @Nullable UnknownTypes unknownTypes,
+            ChannelSupervisor supervisor) {
+        this.supervisor = supervisor;
         this.unknownTypes = unknownTypes;
         this.worker = worker;
         this.json = json;
@@ -94,8 +98,10 @@ public final class RecordDecoder {
                 }
                 results.put(record, tryDecode(record));
             }
-            Function<IncomingRecord, Decoded> lookup =
-                    record -> Objects.requireNonNull(results.get(record)).get();
+            Function<IncomingRecord, Decoded> lookup = record -> {
+                checkNotDropped(record);
+                return Objects.requireNonNull(results.get(record)).get();
+            };
             return Uni.createFrom().item(lookup);
         });
     }
@@ -123,9 +129,10 @@ public final class RecordDecoder {
 
     /**
      * @throws SerializationException if deserialization fails and the channel treats that as a failure
-     * @throws SkippedRecordException if the channel skips the record's type
+     * @throws SkippedRecordException if the channel skips the record
      */
     public Decoded decode(IncomingRecord record) {
+        checkNotDropped(record);
         IncomingRecord unwrapped =
                 readsEvents && !record.headers().isEmpty() ? StructuredCloudEvents.read(record) : record;
         if (unknownTypes != null) {
@@ -135,6 +142,12 @@ public final class RecordDecoder {
         Object key = keys == null ? keyAs(unwrapped, String.class) : read(keys, unwrapped, headers, true);
         Object value = values == null ? unwrapped.value() : read(values, unwrapped, headers, false);
         return new Decoded(mayBlock() ? unwrapped.with(unwrapped.value(), headers) : unwrapped, key, value);
+    }
+
+    private void checkNotDropped(IncomingRecord record) {
+        if (supervisor.drops(record)) {
+            throw new SkippedRecordException("a record of an earlier test");
+        }
     }
 
     /** Returns the record's Cloud Event metadata, or null if it is not an event or {@code cloud-events} is off. */

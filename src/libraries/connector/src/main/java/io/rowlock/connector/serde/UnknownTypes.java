@@ -63,6 +63,6 @@ public final class UnknownTypes {
                     type,
                     record);
         }
-        throw new SkippedRecordException(type);
+        throw new SkippedRecordException("the type " + type);
     }
 }

@@ -14,6 +14,8 @@ import io.quarkus.smallrye.reactivemessaging.deployment.items.ConnectorManagedCh
 import io.rowlock.connector.attribute.ConnectorAttributes;
 import io.rowlock.quarkus.companion.CompanionProducer;
 import io.rowlock.quarkus.runtime.ExtensionDefaults;
+import io.rowlock.quarkus.runtime.testing.TestChannels;
+import io.rowlock.quarkus.runtime.testing.TestDatabases;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -58,7 +60,10 @@ public class RowlockProcessor {
 
     @BuildStep(onlyIf = IsTest.class)
     AdditionalBeanBuildItem companion() {
-        return AdditionalBeanBuildItem.unremovableOf(CompanionProducer.class);
+        return AdditionalBeanBuildItem.builder()
+                .addBeanClasses(CompanionProducer.class, TestChannels.class, TestDatabases.class)
+                .setUnremovable()
+                .build();
     }
 
     /** Short intervals speed up rebalances and waits for a group. Nothing that could change a result differs from production. */

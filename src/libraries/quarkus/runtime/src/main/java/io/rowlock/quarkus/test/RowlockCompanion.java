@@ -1,5 +1,7 @@
 package io.rowlock.quarkus.test;
 
+import static io.rowlock.quarkus.test.Waits.poll;
+
 import io.rowlock.client.IncomingRecord;
 import io.rowlock.client.OffsetAndMetadata;
 import io.rowlock.client.OutgoingRecord;
@@ -14,6 +16,8 @@ import io.rowlock.connector.serde.DefaultSerde;
 import io.rowlock.quarkus.ObjectMapperDeserializer;
 import io.rowlock.quarkus.ObjectMapperSerializer;
 import io.rowlock.quarkus.runtime.WireFormat;
+import io.rowlock.quarkus.runtime.testing.TestChannels;
+import io.rowlock.quarkus.runtime.testing.TestDatabases;
 import io.smallrye.mutiny.Uni;
 import java.time.Duration;
 import java.util.HashMap;
@@ -30,13 +34,17 @@ import org.jspecify.annotations.Nullable;
  * Sends and awaits records in a test. Inject it into a {@code @QuarkusTest}.
  *
  * <p>Keys and values have the formats that channels use by default: Kafka's for strings, numbers and bytes, and JSON for other types. Use
- * {@code byte[]} for any other format. A wait that times out throws an {@link AssertionError} that lists what did arrive. The methods
- * block. Thread-safe.
+ * {@code byte[]} for any other format. A wait that times out throws an {@link AssertionError} that lists what did arrive, and
+ * which records have failed in the application. The methods block. Thread-safe.
  */
 public final class RowlockCompanion implements AutoCloseable {
 
+    private static final System.Logger LOG = System.getLogger(RowlockCompanion.class.getName());
+
     static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(10);
-    private static final long POLL_INTERVAL_MS = 10;
+
+    /** A blocked partition tries its record again after 10 s at most. */
+    private static final Duration RETRY_DELAY_MAX = Duration.ofSeconds(10);
 
     private final RowlockClient client;
     private final Producer producer;
@@ -83,6 +91,71 @@ public final class RowlockCompanion implements AutoCloseable {
                 record.headers())));
     }
 
+    /**
+     * Ends what earlier tests have left in the application. Channels drop the records that exist now, and a stopped or blocked channel
+     * continues. Scheduled records and those in inboxes are deleted. Later waits see only later records and failures. Call it before you
+     * empty your own tables, because it waits for the methods that still run.
+     */
+    public void reset() {
+        TestChannels channels = applicationBean(TestChannels.class);
+        TestDatabases databases = applicationBean(TestDatabases.class);
+        channels.beginReset();
+        try {
+            if (!poll(timeout, () -> channels.busyChannels().isEmpty())) {
+                // An application may hold its messages, or never acknowledge them.
+                LOG.log(
+                        System.Logger.Level.WARNING,
+                        "The reset continues, although the channels {0} have unacknowledged messages",
+                        channels.busyChannels());
+            }
+            awaitNone(timeout, "the outbox to be relayed", databases::discardWaitingRecords);
+            awaitCopied(databases);
+            databases.discardWaitingRecords();
+            awaitNone(timeout.plus(RETRY_DELAY_MAX), "the blocked partitions to continue", databases::blockages);
+        } finally {
+            try {
+                starts.clear();
+                get(client.admin().topics()).stream()
+                        .filter(topic -> !topic.startsWith("__"))
+                        .forEach(this::skipExisting);
+            } finally {
+                channels.endReset(starts);
+            }
+        }
+    }
+
+    /**
+     * Treats the records that are scheduled now as if this time had passed. Those that become due reach their topics in their order.
+     *
+     * @return the number of records that have become due
+     */
+    public int advanceScheduled(Duration time) {
+        if (time.isNegative()) {
+            throw new IllegalArgumentException("time must not be negative, but is " + time);
+        }
+        TestDatabases databases = applicationBean(TestDatabases.class);
+        awaitCopied(databases);
+        return databases.advanceScheduled(time);
+    }
+
+    private void awaitCopied(TestDatabases databases) {
+        awaitNone(
+                timeout, "the broker to copy topics to the database", () -> databases.uncopiedTopics(this::endOffsets));
+    }
+
+    /** Waits until a record has failed in an incoming channel since the last {@link #reset}, and returns the first such exception. */
+    public Throwable awaitFailure(String channel) {
+        TestChannels channels = applicationBean(TestChannels.class);
+        Supplier<Optional<Throwable>> first = () -> channels.failures().entrySet().stream()
+                .filter(failure -> failure.getKey().channel().equals(channel))
+                .map(Map.Entry::getValue)
+                .findFirst();
+        if (!poll(timeout, () -> first.get().isPresent())) {
+            throw timedOut("a failure in channel " + channel, "None of its records has failed");
+        }
+        return first.get().orElseThrow();
+    }
+
     /** Hides a topic's current records from later waits for records. Use it to ignore the records of earlier tests. */
     public void skipExisting(String topic) {
         starts.putAll(endOffsets(topic));
@@ -126,11 +199,21 @@ public final class RowlockCompanion implements AutoCloseable {
     }
 
     /**
-     * Waits until a group has committed all records that the topic has now.
+     * Waits until a group has committed all records that the topic has now, or has taken them from its inbox.
      *
      * @param group the channel's {@code group.id}, which is {@code quarkus.application.name} by default
      */
     public void awaitCaughtUp(String group, String topic) {
+        TestDatabases databases = Waits.bean(TestDatabases.class).orElse(null);
+        if (databases != null && databases.inboxSize(group, topic) >= 0) {
+            awaitCopied(databases);
+            if (!poll(timeout, () -> databases.inboxSize(group, topic) == 0)) {
+                throw timedOut(
+                        "group " + group + " to catch up with topic " + topic,
+                        "Its inbox has " + databases.inboxSize(group, topic) + " record(s)");
+            }
+            return;
+        }
         Map<TopicPartition, Long> ends = endOffsets(topic);
         try (TopicReader reader = new TopicReader(client, topic, Map.of(), timeout)) {
             if (ends.isEmpty()) {
@@ -212,25 +295,21 @@ public final class RowlockCompanion implements AutoCloseable {
         return condition.getAsBoolean();
     }
 
-    /** Returns false if the limit passes first. */
-    private static boolean poll(Duration limit, BooleanSupplier condition) {
-        long deadline = System.nanoTime() + limit.toNanos();
-        while (!condition.getAsBoolean()) {
-            if (System.nanoTime() - deadline >= 0) {
-                return false;
-            }
-            try {
-                Thread.sleep(POLL_INTERVAL_MS);
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                throw new IllegalStateException("The wait was interrupted", e);
-            }
+    /** Waits until a list is empty. */
+    private void awaitNone(Duration limit, String expected, Supplier<List<?>> remaining) {
+        if (!poll(limit, () -> remaining.get().isEmpty())) {
+            throw Waits.timedOut(limit, expected, "These remain: " + remaining.get());
         }
-        return true;
     }
 
     private AssertionError timedOut(String expected, String actual) {
-        return new AssertionError("Waited " + timeout.toMillis() + " ms for " + expected + ". " + actual);
+        return Waits.timedOut(timeout, expected, actual);
+    }
+
+    private static <T> T applicationBean(Class<T> type) {
+        return Waits.bean(type)
+                .orElseThrow(() -> new IllegalStateException(
+                        "This method needs a @QuarkusTest, whose application runs in the JVM of the test"));
     }
 
     private static byte @Nullable [] write(String topic, @Nullable Object value) {
