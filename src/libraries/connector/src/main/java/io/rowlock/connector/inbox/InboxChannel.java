@@ -14,6 +14,7 @@ import io.rowlock.connector.observability.ClientMeters;
 import io.rowlock.connector.serde.RecordDecoder;
 import io.rowlock.connector.serde.RecordDecoder.Decoded;
 import io.rowlock.connector.serde.SerdeWorker;
+import io.rowlock.connector.serde.SkippedRecordException;
 import io.rowlock.connector.sql.Database;
 import io.rowlock.connector.sql.DatabaseWatch;
 import io.rowlock.connector.sql.ExactlyOnce;
@@ -125,14 +126,14 @@ public final class InboxChannel implements Inbound {
                 },
                 work -> database.inOwnTransaction(work).subscribeAsCompletionStage());
         worker = new SerdeWorker(name);
-        decoder = new RecordDecoder(config, attributes, beans::deserializationFailures, worker, beans.json(attributes));
+        decoder = beans.decoder(config, attributes, worker);
         client = ClientConfigMapper.createClient(vertx, config, attributes, beans);
         client.connect();
         context = new ChannelContext(vertx);
         factory = new MessageFactory(config, setup.inbox().group(), decoder, addsSmallRyeMetadata, telemetry, context);
         health = new ChannelHealth(config, client);
         health.stall("has not opened its inbox yet");
-        metrics = new ChannelMetrics(telemetry, name, new SystemClock());
+        metrics = new ChannelMetrics(telemetry, name, new SystemClock(), beans.supervisor());
         watch = new DatabaseWatch(
                 RelayWatch.ofInbox(setup.inbox(), new SystemClock()::monotonicNanos),
                 database,
@@ -266,14 +267,18 @@ public final class InboxChannel implements Inbound {
     }
 
     private Uni<Void> settle(InboxClaim claim, @Nullable InboxGroup group, @Nullable Throwable nacked, long began) {
-        String topic = setup.inbox().topic();
+        IncomingRecord record = claim.incoming();
         boolean isStopping = isClosed || JvmExit.hasBegun();
-        metrics.processingEnded(topic, began, nacked);
+        boolean isSkipped = nacked instanceof SkippedRecordException;
+        metrics.processingEnded(record, began, isSkipped ? null : nacked);
         metrics.oldest(null);
+        if (isSkipped) {
+            return claim.skip();
+        }
         if (group != null) {
             for (int joined = group.end(); joined > 0; joined--) {
                 metrics.processingStarted();
-                metrics.processingEnded(topic, began, null);
+                metrics.processingEnded(record, began, null);
             }
             if (group.hasFailed() && !isStopping) {
                 groupSizeMax = group.repeat(claim, nacked);

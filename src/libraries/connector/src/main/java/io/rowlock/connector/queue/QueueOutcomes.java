@@ -97,6 +97,11 @@ final class QueueOutcomes {
                     && unreadable.topicPartition().equals(acquired.record().topicPartition());
         }
 
+        /** Accepts a record that is not for this channel. Unlike an ack, that says nothing about an outage. */
+        CompletionStage<Void> skip() {
+            return end(AcknowledgeType.ACCEPT, null, null);
+        }
+
         /** Ends a record that cannot be deserialized. */
         CompletionStage<Void> unreadable(Throwable reason, @Nullable Metadata metadata) {
             if (failsChannel(reason)) {
@@ -120,7 +125,7 @@ final class QueueOutcomes {
                 AcknowledgeType type, @Nullable Throwable reason, @Nullable Metadata metadata) {
             if (inProcess.remove(this)) {
                 outages.remove(acquired);
-                metrics.processingEnded(acquired.record().topic(), startNanos, reason);
+                metrics.processingEnded(acquired.record(), startNanos, reason);
                 if (type == AcknowledgeType.REJECT && settings.hasFailureStrategy()) {
                     return reject(
                             reason == null ? new IllegalStateException("the application rejected " + this) : reason,
@@ -249,7 +254,7 @@ final class QueueOutcomes {
         List<AcquiredRecord> taken = new ArrayList<>();
         for (InProcess each : messages) {
             if (inProcess.remove(each)) {
-                metrics.processingEnded(each.acquired.record().topic(), each.startNanos, reason);
+                metrics.processingEnded(each.acquired.record(), each.startNanos, reason);
                 taken.add(each.acquired);
             }
         }
