@@ -31,13 +31,14 @@ scaling:
 declarations:
   # Leave this on when you remove the last declaration, or its user and ACLs stay.
   enabled: false
-  # The spec of each KafkaTopic, KafkaUser and Schema, by its name. Schemas need http.expose.
+  # The spec of each KafkaTopic, KafkaUser, Schema and Database, by its name. Schemas need http.expose.
   topics: {}
   users: {}
   schemas: {}
+  databases: {}
   # The text of further files for "rowlock apply", by a name that ends with .yaml.
   files: {}
-  # The Job removes only the users, ACLs and quotas that this owner has declared before.
+  # The Job removes only the users, ACLs, quotas and databases that this owner has declared before.
   owner: chart
   # Allows shorter retention, another cleanup policy and more partitions.
   allowDataLoss: false

@@ -4,6 +4,7 @@
 {{- $kinds := dict
   "topics" (dict "apiVersion" "kafka.strimzi.io/v1" "kind" "KafkaTopic")
   "users" (dict "apiVersion" "kafka.strimzi.io/v1" "kind" "KafkaUser")
+  "databases" (dict "apiVersion" "rowlock.io/v1" "kind" "Database")
   "schemas" (dict "apiVersion" "rowlock.io/v1" "kind" "Schema") }}
 {{- $files := deepCopy ($declarations.files | default dict) }}
 {{- range $value, $kind := $kinds }}
@@ -19,7 +20,7 @@
 {{- end }}
 
 {{/*
-The sources of a projected volume with the users' passwords, at <Secret>/<key>. Takes the files. A missing Secret is left to
+The sources of a projected volume with the passwords of users and databases, at <Secret>/<key>. Takes the files. A missing Secret is left to
 "rowlock apply", which names the user.
 */}}
 {{- define "rowlock.passwordSources" -}}
@@ -35,8 +36,13 @@ The sources of a projected volume with the users' passwords, at <Secret>/<key>. 
 {{- $document := fromYaml . }}
 {{- range $resource := ternary $document.items (list $document) (hasSuffix "List" (toString $document.kind)) }}
 {{- $authentication := (($resource).spec).authentication }}
+{{- $keys := list }}
 {{- if hasPrefix "scram" (lower (toString ($authentication).type)) }}
-{{- $key := (($authentication.password).valueFrom).secretKeyRef | default (dict "name" ($resource.metadata).name "key" "password") }}
+{{- $keys = list ((($authentication.password).valueFrom).secretKeyRef | default (dict "name" ($resource.metadata).name "key" "password")) }}
+{{- else if eq (lower (print ($resource).apiVersion "/" ($resource).kind)) "rowlock.io/v1/database" }}
+{{- $keys = compact (list ((($resource.spec).password).valueFrom).secretKeyRef (((($resource.spec).tableOwner).password).valueFrom).secretKeyRef) }}
+{{- end }}
+{{- range $key := $keys }}
 {{- $path := printf "%v/%v" $key.name $key.key }}
 {{- $items := list (dict "key" (toString $key.key) "path" $path) }}
 {{- $_ := set $sources $path (dict "secret" (dict "name" (toString $key.name) "items" $items "optional" true)) }}

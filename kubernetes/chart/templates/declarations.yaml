@@ -25,6 +25,6 @@ data:
   "root" . "name" "apply" "helm" "post-install,post-upgrade,post-rollback" "argo" "PostSync"
   "script" (include "rowlock.applyScript" .) "env" (list (dict "name" "OWNER" "value" ($declarations.owner | default "chart")))
   "spec" $spec "volumes" $volumes "content" $files) }}
-{{- else if or $declarations.topics $declarations.users $declarations.schemas $declarations.files }}
+{{- else if or $declarations.topics $declarations.users $declarations.schemas $declarations.databases $declarations.files }}
 {{- fail "The declarations would be ignored. Set declarations.enabled=true." }}
 {{- end }}

@@ -59,7 +59,9 @@ class TablesTest {
                         ApiKey.PREVIEW_CONFIGS,
                         ApiKey.RESTORE_TOPIC,
                         ApiKey.LIST_DELETED_TOPICS,
-                        ApiKey.DESCRIBE_CONSUMERS);
+                        ApiKey.DESCRIBE_CONSUMERS,
+ ApiKey.ALTER_DATABASE,
+ ApiKey.DESCRIBE_DATABASES);
     }
 
     @Test

@@ -34,9 +34,17 @@ public final class JdbcDatabaseDriver implements DatabaseDriver {
                 .toList();
     }
 
-    /** An empty password is passed on too, because the driver would otherwise read the node's file {@code .pgpass}. */
     @Override
     public AttachedDatabase of(DatabaseLogin login) {
+        return new JdbcAttachedDatabase(settingsOf(login, clientsUseTls), threads);
+    }
+
+    /**
+     * An empty password is passed on too, because the driver would otherwise read the node's file {@code .pgpass}.
+     *
+     * @throws DatabaseException as {@link #of} does
+     */
+    public static SourceSettings settingsOf(DatabaseLogin login, boolean clientsUseTls) {
         try {
             // The driver acts on some parameters as soon as it parses a URL.
             UrlParameters.check(login.url());
@@ -51,9 +59,7 @@ public final class JdbcDatabaseDriver implements DatabaseDriver {
             SourceSettings tableOwner = login.tableOwner().isEmpty()
                     ? null
                     : new SourceSettings(login.name(), url, login.tableOwner(), login.tableOwnerPassword(), principal);
-            return new JdbcAttachedDatabase(
-                    new SourceSettings(login.name(), url, login.username(), login.password(), principal, tableOwner, null),
-                    threads);
+            return new SourceSettings(login.name(), url, login.username(), login.password(), principal, tableOwner, null);
         } catch (IllegalArgumentException e) {
             throw DatabaseException.invalid(String.valueOf(e.getMessage()));
         }

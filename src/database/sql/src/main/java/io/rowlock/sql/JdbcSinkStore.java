@@ -121,7 +121,7 @@ final class JdbcSinkStore implements SinkStore {
         Connections login = role == null ? connections : tableOwners.get(role);
         if (login == null) {
             return CompletableFuture.failedFuture(new IllegalStateException("The table needs the login of role " + role
-                    + ": add table-owner and table-owner-password to the source's settings"));
+                    + ": attach the database again with --table-owner, or add table-owner to its settings"));
         }
         SinkWrite write = new SinkWrite(sink, nextToken, changes);
         SqlFunction<ResultSet, OptionalInt> mapper =

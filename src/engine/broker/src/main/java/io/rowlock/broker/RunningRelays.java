@@ -131,9 +131,12 @@ final class RunningRelays implements RelayHost {
                 started.remove(running) ? running.relay().stop() : CompletableFuture.completedFuture(null);
         CompletableFuture<Void> closed = new CompletableFuture<>();
         settled = CompletableFuture.allOf(settled, closed);
-        Stages.run(closers, () -> close(running, released, closed)).exceptionally(failure -> {
+        Stages.supply(closers, () -> {
+            close(running, released, closed);
+            return running;
+        }).exceptionally(failure -> {
             uncaught.accept(failure);
-            return null;
+            return running;
         });
     }
 

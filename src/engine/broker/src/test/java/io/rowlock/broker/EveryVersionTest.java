@@ -2,6 +2,11 @@ package io.rowlock.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rowlock.protocol.database.DatabaseOperation;
+import io.rowlock.protocol.message.AlterDatabaseRequest;
+import io.rowlock.protocol.message.AlterDatabaseResponse;
+import io.rowlock.protocol.message.DescribeDatabasesRequest;
+import io.rowlock.protocol.message.DescribeDatabasesResponse;
 import io.rowlock.broker.cluster.memory.InMemoryMetadataStore;
 import io.rowlock.broker.partition.storage.Durability;
 import io.rowlock.broker.security.sasl.SaslBroker;
@@ -166,6 +171,8 @@ class EveryVersionTest {
             ApiKey.DESCRIBE_BALANCER,
             ApiKey.APPLY_DECLARATIONS,
             ApiKey.DESCRIBE_SCRAM_SALTS,
+            ApiKey.ALTER_DATABASE,
+            ApiKey.DESCRIBE_DATABASES,
             ApiKey.ALTER_LINK,
             ApiKey.DESCRIBE_LINKS);
 
@@ -295,6 +302,8 @@ class EveryVersionTest {
             case DESCRIBE_BALANCER -> describesTheBalancer(version);
             case APPLY_DECLARATIONS -> appliesDeclarations(version);
             case DESCRIBE_SCRAM_SALTS -> describesSalts(version);
+            case ALTER_DATABASE -> altersDatabases(version);
+            case DESCRIBE_DATABASES -> describesDatabases(version);
             case ALTER_LINK -> altersLinks(version);
             case DESCRIBE_LINKS -> describesLinks(version);
             default -> throw new AssertionError("nothing asks " + api);
@@ -379,6 +388,21 @@ class EveryVersionTest {
                 ask(ApiKey.DESCRIBE_SCRAM_SALTS, version, new DescribeScramSaltsRequest().setUsers(List.of(UNKNOWN)));
         assertThat(response.errorCode()).isZero();
         assertThat(response.salts()).isEmpty();
+    }
+
+    private void altersDatabases(int version) throws IOException {
+        for (byte operation : new byte[] {-1, Byte.MAX_VALUE, DatabaseOperation.ATTACH.code()}) {
+            AlterDatabaseResponse invalid =
+                    ask(ApiKey.ALTER_DATABASE, version, new AlterDatabaseRequest().setOperation(operation));
+            assertThat(invalid.errorCode()).isEqualTo(ErrorCode.INVALID_REQUEST.code());
+            assertThat(invalid.errorMessage()).isNotBlank();
+        }
+    }
+
+    private void describesDatabases(int version) throws IOException {
+        DescribeDatabasesResponse all = ask(ApiKey.DESCRIBE_DATABASES, version, new DescribeDatabasesRequest());
+        assertThat(all.errorCode()).isZero();
+        assertThat(all.databases()).isEmpty();
     }
 
     private void altersLinks(int version) throws IOException {

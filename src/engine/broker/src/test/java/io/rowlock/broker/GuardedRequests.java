@@ -10,6 +10,8 @@ import static io.rowlock.protocol.acl.AclOperation.IDEMPOTENT_WRITE;
 import static io.rowlock.protocol.acl.AclOperation.READ;
 import static io.rowlock.protocol.acl.AclOperation.WRITE;
 
+import io.rowlock.protocol.message.AlterDatabaseRequest;
+import io.rowlock.protocol.message.DescribeDatabasesRequest;
 import io.rowlock.broker.access.acl.Acl;
 import io.rowlock.broker.group.streams.StreamsRequests;
 import io.rowlock.protocol.ApiKey;
@@ -383,6 +385,8 @@ record GuardedRequests(String topic, UUID topicId, String group) {
                         onCluster(ALTER_CONFIGS));
             case DESCRIBE_SCRAM_SALTS ->
                 needs(new DescribeScramSaltsRequest().setUsers(List.of("alice")), onCluster(ALTER));
+            case ALTER_DATABASE -> needs(new AlterDatabaseRequest(), onCluster(ALTER));
+            case DESCRIBE_DATABASES -> needs(new DescribeDatabasesRequest(), onCluster(DESCRIBE));
             case DESCRIBE_LINKS -> needs(new DescribeLinksRequest(), onCluster(DESCRIBE));
             default ->
                 throw new AssertionError(

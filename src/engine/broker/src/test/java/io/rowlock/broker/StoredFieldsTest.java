@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.rowlock.broker.cluster.database.DatabaseDefinition;
 import io.rowlock.broker.access.acl.Acl;
 import io.rowlock.broker.access.acl.AclSet;
 import io.rowlock.broker.access.quota.ClientQuotas;
@@ -347,6 +348,21 @@ class StoredFieldsTest {
                         fields(constant(CopyHistory.class, "KEY"), "copyId=" + A, "partition=3"),
                         fields(constant(CopyHistory.class, "VALUE"), "tombstonesKeptUntil=9", "epoch=1 2 3 4 5")))
                 .isEqualTo(Map.of(key, history));
+    }
+
+    @Test
+    void database() {
+        DatabaseDefinition database =
+                new DatabaseDefinition("shop", "u", "nodes", "User:p", "t", List.of("a", "b"), "o", true, "c");
+        database.storeIn(entries);
+
+        List<String> key = fields(constant(DatabaseDefinition.class, "KEY"), "database=shop");
+        assertThat(stored(
+                        DatabaseDefinition.STORED,
+                        key,
+                        fields(constant(DatabaseDefinition.class, "VALUE"), key, "url=u", "username=nodes", "principal=User:p",
+                                "tableOwner=t", "grantedRoles=2", "role=a", "role=b", "owner=o", "paused=true", "credentials=c")))
+                .isEqualTo(Map.of("shop", database));
     }
 
     @Test

@@ -24,6 +24,11 @@ class ChartJobsTest {
               users:
                 alice: {authentication: {type: scram-sha-512}}
                 system:serviceaccount:shop:checkout: {}
+              databases:
+                stock-service:
+                  url: jdbc:postgresql://db/stock
+                  username: rowlock
+                  password: {valueFrom: {secretKeyRef: {name: stock-db, key: rowlock}}}
               files:
                 strimzi.yaml: |
                   kind: KafkaTopic
@@ -77,7 +82,8 @@ class ChartJobsTest {
     void theJobGetsTheDeclarationsAndOnlyThePasswordsThatTheyName() throws IOException {
         Manifests manifests = render(DECLARATIONS);
 
-        assertThat(files(manifests)).containsOnlyKeys("values-topics.yaml", "values-users.yaml", "strimzi.yaml");
+        assertThat(files(manifests)).containsOnlyKeys("values-topics.yaml", "values-users.yaml", "values-databases.yaml", "strimzi.yaml");
+        assertThat(files(manifests).get("values-databases.yaml")).contains("kind: Database", "name: stock-service");
         assertThat(files(manifests).get("values-topics.yaml"))
                 .contains("kind: KafkaTopic", "name: orders", "retention.ms: 604800000");
         assertThat(job(manifests, "apply").getSpec().getTemplate().getSpec().getVolumes().stream()
@@ -85,7 +91,7 @@ class ChartJobsTest {
                         .flatMap(volume -> volume.getProjected().getSources().stream())
                         .flatMap(source -> source.getSecret().getItems().stream())
                         .map(item -> item.getPath()))
-                .containsExactly("alice/password", "shop/bob");
+                .containsExactly("alice/password", "shop/bob", "stock-db/rowlock");
         assertThat(files(render("declarations: {enabled: true}")).values())
                 .containsExactly("{apiVersion: v1, kind: List, items: []}");
     }

@@ -255,7 +255,7 @@ public final class NodeKeys {
             LinkKeys.SETTING,
             "",
             ValueParser::secretKey,
-            "The key that encrypts the credentials of links: 32 to 1,024 random characters, the same on all nodes."
+            "The key that encrypts the credentials of links and attached databases: 32 to 1,024 random characters, the same on all nodes."
                     + " If unset, the nodes generate keys, which only their data directories have.");
     public static final NodeKey<String> LINK_PREVIOUS_KEY = new NodeKey<>(
             "rowlock.link.previous-secret-key",

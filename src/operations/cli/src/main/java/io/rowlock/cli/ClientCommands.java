@@ -1,5 +1,6 @@
 package io.rowlock.cli;
 
+import io.rowlock.cli.database.DatabaseCommand;
 import io.rowlock.cli.apply.ApplyCommand;
 import io.rowlock.cli.cluster.ClusterCommand;
 import io.rowlock.cli.cluster.DoctorCommand;
@@ -39,6 +40,7 @@ public final class ClientCommands {
                 new ApplyCommand(terminal),
                 new ExportCommand(terminal),
                 new ClusterCommand(terminal),
+                new DatabaseCommand(terminal),
                 new DoctorCommand(terminal),
                 new LinkCommand(terminal),
                 new ProfileCommand(terminal));

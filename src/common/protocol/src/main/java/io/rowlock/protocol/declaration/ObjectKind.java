@@ -8,7 +8,9 @@ public enum ObjectKind {
     ACL,
     QUOTA,
     TOPIC,
-    SUBJECT;
+    SUBJECT,
+    /** Its own entry has its owner. */
+    DATABASE;
 
     /** The word in responses and plans. */
     public String label() {

@@ -1,5 +1,11 @@
 package io.rowlock.node.command.sql;
 
+import io.rowlock.protocol.message.DescribeDatabasesResponse.DescribedDatabase;
+import io.rowlock.broker.outbox.attach.DatabaseLogin;
+import io.rowlock.broker.outbox.attach.DatabaseException;
+import io.rowlock.sql.JdbcDatabaseDriver;
+import java.util.Objects;
+import java.util.function.Supplier;
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import io.rowlock.admin.CommandException;
 import io.rowlock.broker.outbox.source.OutboxSource;
@@ -26,41 +32,61 @@ final class NamedDatabase {
     @Option(
             names = "--database",
             paramLabel = "NAME",
-            description = "An attached database, as in rowlock.outbox.sources.NAME. Default: the cluster's own.")
+            description = "An attached database, as rowlock database list names it. Default: the cluster's own.")
     String name = OutboxSource.CLUSTER;
 
     @Option(
             names = "--username",
             paramLabel = "ROLE",
             description =
-                    "Log in to PostgreSQL as this role, with the password in PGPASSWORD. Default: the nodes' login.")
+                    "Log in to PostgreSQL as this role, with the password in PGPASSWORD. Default: the nodes' role, which also needs PGPASSWORD unless the settings have it.")
     @Nullable
     String username;
 
-    /** Returns the login of {@code --username}, or else the nodes' logins. */
-    List<Login> logins() {
+    /**
+     * Returns the login of {@code --username}, or else the nodes' logins.
+     *
+     * @param attached queries the cluster, for a database that the settings lack
+     */
+    List<Login> logins(Supplier<List<DescribedDatabase>> attached) {
         NodeConfigReader.Result config = NodeConfigReader.read();
         if (name.equals(OutboxSource.CLUSTER)) {
             ClusterDatabase database = ClusterDatabase.of(config);
             return List.of((username == null ? database : database.as(username, password()))::connect);
         }
-        List<SourceSettings> sources = config.settings().outboxSources();
-        SourceSettings source = sources.stream()
+        SourceSettings source = config.settings().outboxSources().stream()
                 .filter(each -> each.name().equals(name))
                 .findFirst()
-                .orElseThrow(() -> CommandException.usage("The settings attach no database " + name + ", only "
-                        + Stream.concat(
-                                        Stream.of(OutboxSource.CLUSTER),
-                                        sources.stream().map(SourceSettings::name))
-                                .collect(Collectors.joining(", "))
-                        + ". Run the command with a node's settings, which have rowlock.outbox.sources." + name
-                        + ".url."));
+                .orElse(null);
+        if (source == null) {
+            return List.of(attached(attached.get(), config.settings().encryptsClients())::connect);
+        }
         if (username != null) {
             String url = ClusterDatabase.withoutLogin(source.url());
             return List.of(new SourceSettings(name, url, username, password(), null)::connect);
         }
         SourceSettings tableOwner = source.tableOwner();
         return tableOwner == null ? List.of(source::connect) : List.of(tableOwner::connect, source::connect);
+    }
+
+    /** The cluster never returns a password, so it always comes from {@code PGPASSWORD}. */
+    private SourceSettings attached(List<DescribedDatabase> all, boolean clientsUseTls) {
+        DescribedDatabase found = all.stream()
+                .filter(each -> each.name().equals(name))
+                .findFirst()
+                .orElseThrow(() -> CommandException.usage("The cluster has no database " + name + ", only "
+                        + Stream.concat(Stream.of(OutboxSource.CLUSTER), all.stream().map(DescribedDatabase::name))
+                                .collect(Collectors.joining(", "))
+                        + ". Attach it with rowlock database attach."));
+        String role = Objects.requireNonNullElse(username, found.username());
+        String password = Objects.requireNonNullElse(password(), "");
+        try {
+            return JdbcDatabaseDriver.settingsOf(
+                    new DatabaseLogin(name, found.url(), role, password, "", "", ""), clientsUseTls);
+        } catch (DatabaseException e) {
+            throw new CommandException(
+                    CommandException.Reason.FAILED, "Cannot use the database " + name + ": " + e.getMessage() + ".", e);
+        }
     }
 
     private static @Nullable String password() {

@@ -1,5 +1,7 @@
 package io.rowlock.node.command.sql;
 
+import io.rowlock.protocol.message.DescribeDatabasesResponse.DescribedDatabase;
+import io.rowlock.admin.Databases;
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import io.rowlock.admin.AdminSession;
 import io.rowlock.admin.CommandException;
@@ -48,7 +50,7 @@ import picocli.CommandLine.Unmatched;
         },
         description = {
             "Publish a table's rows and changes to a topic (change data capture).",
-            "It finds the database in a node's settings, as rowlock sql does. After an interruption, run it again."
+            "It finds the database in a node's settings, or else queries the cluster. After an interruption, run it again."
                     + " See docs/develop/topic-tables.md#publish-a-table."
         })
 public final class PublishCommand extends ClientCommand implements Callable<Integer> {
@@ -99,6 +101,7 @@ public final class PublishCommand extends ClientCommand implements Callable<Inte
 
     private final Clock clock = new SystemClock();
     private String lastNotice = "";
+    private @Nullable Connection cluster;
 
     public PublishCommand(Terminal terminal) {
         super(terminal);
@@ -116,11 +119,25 @@ public final class PublishCommand extends ClientCommand implements Callable<Inte
                         "Pass TABLE --topic TOPIC, TABLE --stop, or --list. See rowlock publish --help.");
             }
             try {
-                runWithLogin(database.logins().iterator());
+                runWithLogin(database.logins(this::attachedDatabases).iterator());
             } catch (SQLException e) {
                 throw failure(e);
             }
         });
+    }
+
+    private List<DescribedDatabase> attachedDatabases() {
+        try (ClientSession session = cluster().open()) {
+            return Databases.list(session).databases();
+        }
+    }
+
+    /** Asks for the cluster's password only once. */
+    private Connection cluster() {
+        if (cluster == null) {
+            cluster = connection();
+        }
+        return cluster;
     }
 
     /** Uses the first login that owns the table. The last one gets the error, and has the rights to list all tables. */
@@ -152,11 +169,10 @@ public final class PublishCommand extends ClientCommand implements Callable<Inte
                                     : "The table " + table + " is not published.");
         } else {
             publications.check(table, topic, columns);
-            Connection cluster = connection();
-            try (ClientSession session = cluster.open()) {
+            try (ClientSession session = cluster().open()) {
                 start(publications, session, table, topic);
             }
-            long rows = copy(publications, table, cluster.timeout());
+            long rows = copy(publications, table, cluster().timeout());
             output().done(
                             new Row().with("table", table).with("topic", topic).with("copiedRows", rows),
                             "Published " + table + " to the topic " + topic + ", with a copy of "
@@ -279,7 +295,7 @@ public final class PublishCommand extends ClientCommand implements Callable<Inte
                     e);
         }
         if (state.equals("42501") || state.startsWith("28")) {
-            return new CommandException(Reason.DENIED, describe(e) + " The option --username selects the login.", e);
+            return new CommandException(Reason.DENIED, describe(e) + " The option --username and PGPASSWORD select the login.", e);
         }
         return new CommandException(Reason.FAILED, describe(e), e);
     }

@@ -33,9 +33,9 @@ import picocli.CommandLine.Parameters;
 @RegisterForReflection
 @Command(
         name = "apply",
-        description = "Make topics, users, ACLs, quotas and schemas match YAML files.",
+        description = "Make topics, users, ACLs, quotas, schemas and databases match YAML files.",
         footer =
-                "%nReads Strimzi's KafkaTopic and KafkaUser. Deletes the owner's users, ACLs and quotas that the files omit."
+                "%nReads Strimzi's KafkaTopic and KafkaUser. Deletes the owner's users, ACLs and quotas that the files omit, and detaches its databases."
                         + " Only a TopicTombstone deletes a topic.")
 public final class ApplyCommand extends ClientCommand implements Callable<Integer> {
 
@@ -147,8 +147,16 @@ public final class ApplyCommand extends ClientCommand implements Callable<Intege
         TopicPlan topics = new TopicPlan(session, declared, terminal::note);
         RightsPlan rights = new RightsPlan(session, request, declared, topics.deletedTopics(), passwords);
         SchemaPlan schemas = new SchemaPlan(session.connection(), declared.schemas());
+        DatabasePlan databases = new DatabasePlan(
+                session,
+                request,
+                declared.databases(),
+                login -> Passwords.find(terminal, login, secrets, onlyChecks),
+                onlyChecks,
+                terminal::note);
         validate(topics);
-        List<Step> steps = merge(rights.steps(), topics.steps(), schemas.steps());
+        List<Step> steps = new ArrayList<>(merge(rights.steps(), topics.steps(), schemas.steps()));
+        steps.addAll(databases.steps());
         output().table(steps.stream().map(Step::toRow).toList(), "The cluster matches the files.");
 
         List<String> obstacles = new ArrayList<>(topics.obstacles());
@@ -173,7 +181,7 @@ public final class ApplyCommand extends ClientCommand implements Callable<Intege
         if (!steps.isEmpty()) {
             confirmation.require(
                     terminal, "Make " + Output.count(steps.size(), "change") + " as the owner " + owner() + "?");
-            execute(rights, topics, schemas);
+            execute(rights, topics, schemas, databases);
             terminal.note("Made " + Output.count(steps.size(), "change") + ".");
         } else if (rights.changesRevision()) {
             rights.execute();
@@ -221,16 +229,17 @@ public final class ApplyCommand extends ClientCommand implements Callable<Intege
     }
 
     /** The rights come first. Their transaction rejects a stale revision, and protects a topic before it exists. */
-    private void execute(RightsPlan rights, TopicPlan topics, SchemaPlan schemas) {
+    private void execute(RightsPlan rights, TopicPlan topics, SchemaPlan schemas, DatabasePlan databases) {
         rights.execute();
         try {
             topics.execute();
             schemas.execute();
+            databases.execute();
             topics.resized().forEach(change -> FactorMoves.complete(change, terminal));
         } catch (CommandException e) {
             throw new CommandException(
                     e.reason(),
-                    e.getMessage() + " The users, ACLs and quotas are applied, but only some topics and schemas."
+                    e.getMessage() + " The users, ACLs and quotas are applied, but only some topics, schemas and databases."
                             + " Run the command again to finish.",
                     e);
         }

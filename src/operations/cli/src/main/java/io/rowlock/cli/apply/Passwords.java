@@ -2,6 +2,7 @@ package io.rowlock.cli.apply;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.util.Optional;
 import io.rowlock.admin.CommandException;
 import io.rowlock.cli.declaration.Declarations.User;
 import io.rowlock.cli.terminal.LineReader;
@@ -37,20 +38,27 @@ final class Passwords {
         }
         Map<String, byte[]> passwords = new HashMap<>();
         for (User user : users) {
-            File file = new File(Objects.requireNonNullElse(directory, "DIR"), user.secret() + "/" + user.key());
-            if (directory != null && !isMissing(file)) {
-                passwords.put(user.name(), terminal.read(file.getPath(), lines -> password(file, lines)));
-            } else if (user.isRequired() && (directory != null || !onlyChecks)) {
-                throw CommandException.usage(
-                        user.location() + ": The password of " + user.name() + " must be in the file " + file
-                                + (directory == null ? ". Pass --secrets-dir DIR." : ", which does not exist."));
-            }
+            find(terminal, user, directory, onlyChecks).ifPresent(password -> passwords.put(user.name(), password));
         }
         if (passwords.size() < users.size()) {
             terminal.note("The passwords of " + Output.count(users.size() - passwords.size(), "user")
                     + " have no file, and are neither compared nor changed.");
         }
         return passwords;
+    }
+
+    /** Returns one password. Fails like {@link #read} if the command cannot do without it. */
+    static Optional<byte[]> find(Terminal terminal, User user, @Nullable String directory, boolean onlyChecks) {
+        File file = new File(Objects.requireNonNullElse(directory, "DIR"), user.secret() + "/" + user.key());
+        if (directory != null && !isMissing(file)) {
+            return Optional.of(terminal.read(file.getPath(), lines -> password(file, lines)));
+        }
+        if (user.isRequired() && (directory != null || !onlyChecks)) {
+            throw CommandException.usage(
+                    user.location() + ": The password of " + user.name() + " must be in the file " + file
+                            + (directory == null ? ". Pass --secrets-dir DIR." : ", which does not exist."));
+        }
+        return Optional.empty();
     }
 
     /** Returns a message for each new user whose password is not known. */

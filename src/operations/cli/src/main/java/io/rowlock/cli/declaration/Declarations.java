@@ -23,7 +23,8 @@ public record Declarations(
         List<User> users,
         Set<AclBinding> acls,
         Map<List<Quotas.Part>, Map<String, Double>> quotas,
-        List<Schema> schemas) {
+        List<Schema> schemas,
+        List<Database> databases) {
 
     /** The count of partitions or replicas that a file leaves to the cluster. */
     public static final int UNSPECIFIED = -1;
@@ -53,6 +54,20 @@ public record Declarations(
             List<SchemaSource.Reference> registeredReferences,
             List<Import> declaredReferences,
             @Nullable String compatibility) {}
+
+    /**
+     * An application's database. A text that is not set is empty.
+     *
+     * @param login the nodes' role, and the file with its password
+     */
+    public record Database(
+            String location,
+            String name,
+            String url,
+            User login,
+            String principal,
+            @Nullable User tableOwner,
+            List<String> grantedRoles) {}
 
     /** A reference to another declared schema. */
     public record Import(String location, String name, String resource) {}

@@ -25,7 +25,10 @@ final class ForeignKinds {
         if (api.startsWith("kafka.strimzi")) {
             return STRIMZI_KINDS.matcher(kind).matches();
         }
-        List<String> ofSimilarLength = ownKinds.filter(own -> Math.abs(own.length() - kind.length()) <= 1)
+        // Operators of PostgreSQL have a kind Database too.
+        boolean mayBeRowlocks = DidYouMean.nearest(api, List.of(Vocabulary.ROWLOCK_API)).isPresent();
+        List<String> ofSimilarLength = ownKinds.filter(own -> mayBeRowlocks || !own.equals(Vocabulary.DATABASE))
+                .filter(own -> Math.abs(own.length() - kind.length()) <= 1)
                 .map(own -> own.toLowerCase(Locale.ROOT))
                 .toList();
         return DidYouMean.nearest(kind, ofSimilarLength).isEmpty();

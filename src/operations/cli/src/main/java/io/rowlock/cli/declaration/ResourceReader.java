@@ -40,6 +40,7 @@ final class ResourceReader {
     private final TopicReader topics;
     private final RightsReader rights;
     private final SchemaReader schemas = new SchemaReader();
+    private final DatabaseReader databases = new DatabaseReader();
     private final Consumer<String> notes;
     private boolean hasDeclarations;
 
@@ -70,6 +71,7 @@ final class ResourceReader {
                 Vocabulary.TOMBSTONE, topics::readTombstone,
                 Vocabulary.ACCESS_RULES, rights::readAccessRules,
                 Vocabulary.CLIENT_QUOTA, rights::readClientQuota,
+                Vocabulary.DATABASE, databases::read,
                 Vocabulary.SCHEMA, each -> schemas.read(each, files));
         Field kind = resource.get("kind");
         if (ForeignKinds.isForeign(resource, Stream.concat(readers.keySet().stream(), LISTS.stream()))) {
@@ -107,6 +109,6 @@ final class ResourceReader {
 
     Declarations declarations() {
         return new Declarations(
-                topics.topics, topics.tombstones, rights.users, rights.acls, rights.quotas, schemas.ordered());
+                topics.topics, topics.tombstones, rights.users, rights.acls, rights.quotas, schemas.ordered(), databases.databases);
     }
 }

@@ -83,19 +83,24 @@ final class RightsReader {
             String secret = fileName(resource.get("metadata").get("name"));
             users.add(new User(name.location(), name.name(), secret, "password", false));
         } else {
-            Field reference = password.allowOnly("valueFrom")
-                    .get("valueFrom")
-                    .allowOnly("secretKeyRef")
-                    .get("secretKeyRef")
-                    .allowOnly("name", "key", "optional");
-            users.add(new User(
-                    reference.location(),
-                    name.name(),
-                    fileName(reference.get("name")),
-                    fileName(reference.get("key")),
-                    !reference.get("optional").isTrue()));
+            users.add(withPassword(name.name(), password));
         }
         return name.name();
+    }
+
+    /** Reads the reference to a password's Secret. */
+    static User withPassword(String name, Field password) {
+        Field reference = password.allowOnly("valueFrom")
+                .get("valueFrom")
+                .allowOnly("secretKeyRef")
+                .get("secretKeyRef")
+                .allowOnly("name", "key", "optional");
+        return new User(
+                reference.location(),
+                name,
+                fileName(reference.get("name")),
+                fileName(reference.get("key")),
+                !reference.get("optional").isTrue());
     }
 
     /** A resource must not make the command read a file outside the directory of secrets. */

@@ -21,6 +21,7 @@ public final class Vocabulary {
     static final String USER = "KafkaUser";
     static final String TOMBSTONE = "TopicTombstone";
     static final String SCHEMA = "Schema";
+    static final String DATABASE = "Database";
     static final String ACCESS_RULES = "AccessRules";
     static final String CLIENT_QUOTA = "ClientQuota";
 

@@ -2,6 +2,7 @@ package io.rowlock.broker.cluster.memory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rowlock.broker.cluster.database.DatabaseDefinition;
 import io.rowlock.broker.cluster.backup.BackupState;
 import io.rowlock.broker.cluster.backup.ManifestId;
 import io.rowlock.broker.cluster.backup.RestoreOrigin;
@@ -92,6 +93,15 @@ class BucketRestoreRulesTest {
         assertThat(LinkDefinition.in(restore(entries, 0)).values())
                 .extracting(LinkDefinition::mode)
                 .containsExactly(LinkDefinition.Mode.PAUSED, LinkDefinition.Mode.FAILED_OVER);
+    }
+
+    @Test
+    void eachDatabaseIsPausedAndHasNoPassword() {
+        MetadataEntries entries = MetadataEntries.of(Map.of(
+                "database", Map.of(List.of("shop"), List.of("url", "nodes", "", "", "0", "", "false", "encrypted"))));
+
+        assertThat(DatabaseDefinition.in(restore(entries, 0)).values())
+                .containsExactly(new DatabaseDefinition("shop", "url", "nodes", "", "", List.of(), "", true, ""));
     }
 
     /** The offsets, which have the next producer id, can be older than a restore of the original's PostgreSQL. */
