@@ -8,12 +8,12 @@ import java.sql.Statement;
 import java.time.Instant;
 
 /** Waits for a cluster's backup to its bucket. */
-final class BackupWait {
+public final class BackupWait {
 
     private BackupWait() {}
 
     /** Returns when the bucket has everything that was committed before the call. */
-    static void awaitCurrent(PostgresAccess postgres) {
+    public static void awaitCurrent(PostgresAccess postgres) {
         long now = System.currentTimeMillis();
         Wait.until("the recoverable time has passed " + Instant.ofEpochMilli(now), () -> {
             try (Connection connection = postgres.connect();
