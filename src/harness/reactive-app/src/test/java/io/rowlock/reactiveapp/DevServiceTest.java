@@ -85,6 +85,15 @@ class DevServiceTest {
     }
 
     @Test
+    void eachElementOfAResultIsARecord() {
+        Stream.of(2, 0, 1).forEach(from -> companion.send("countdowns", "ada", from));
+
+        assertThat(companion.within(Wait.TIMEOUT).awaitRecords("steps", 3, Integer.class))
+                .extracting(record -> record.key() + ": " + record.value())
+                .containsExactly("from 2: 2", "from 2: 1", "from 1: 1");
+    }
+
+    @Test
     void anEmitterWritesOnlyInATransactionThatCommits() throws Throwable {
         assertThatThrownBy(() -> subscribeAndAwait(() -> Panache.withSession(() -> send("outside"))))
                 .hasMessageContaining("not in a transaction");

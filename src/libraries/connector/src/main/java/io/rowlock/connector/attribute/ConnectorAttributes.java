@@ -94,6 +94,13 @@ import org.eclipse.microprofile.reactive.messaging.spi.Connector;
                 "The library for JSON keys and payloads: `jackson` or `jsonb`. By default, Jackson if the application has it. "
                         + "Required if a payload has annotations of the other library")
 @ConnectorAttribute(
+        name = "split-results",
+        type = "boolean",
+        direction = OUTGOING,
+        description =
+                "Whether a collection or an `Optional` becomes a record for each element, or one record. Required if a "
+                        + "method's return type leaves that open")
+@ConnectorAttribute(
         name = "key.serializer",
         type = "string",
         direction = OUTGOING,

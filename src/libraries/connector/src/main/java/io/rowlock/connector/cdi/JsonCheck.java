@@ -3,6 +3,7 @@ package io.rowlock.connector.cdi;
 import io.rowlock.connector.compat.ForeignTypes;
 import io.rowlock.connector.config.ChannelSignatures;
 import io.rowlock.connector.config.DeclaredTypes;
+import io.rowlock.connector.config.ResultShapes;
 import io.rowlock.connector.config.TopicSelection;
 import io.rowlock.connector.converter.PayloadConverter;
 import io.rowlock.connector.serde.ChannelJson;
@@ -85,7 +86,8 @@ record JsonCheck(BeanManager beans) {
                         signatures.injectedTypes(channel).stream(),
                         signatures.outgoingMethods(channel).stream().map(Method::getGenericReturnType)),
                 isJson);
-        DeclaredTypes declared = DeclaredTypes.outgoing(signatures, channel, false);
+        DeclaredTypes declared =
+                DeclaredTypes.outgoing(signatures, channel, new ResultShapes(channel, attributes, signatures).splits());
         checkTypes(channel, isJson.test("key") ? declared.keys() : List.of(), false, json);
         checkTypes(channel, isJson.test("value") ? declared.values() : List.of(), false, json);
     }

@@ -71,6 +71,8 @@ public class ApplicationBeans {
     @Inject
     BeanManager manager;
 
+    private @Nullable ChannelSignatures signatures;
+
     public String defaultGroupProtocol() {
         return defaults.isResolvable() ? defaults.get().groupProtocol() : "classic";
     }
@@ -82,8 +84,11 @@ public class ApplicationBeans {
                 type -> manager.createInstance().select(type).stream().findFirst());
     }
 
-    public ChannelSignatures signatures() {
-        return new ChannelSignatures(manager);
+    public synchronized ChannelSignatures signatures() {
+        if (signatures == null) {
+            signatures = new ChannelSignatures(manager);
+        }
+        return signatures;
     }
 
     /** @throws IllegalArgumentException if an attribute is invalid */

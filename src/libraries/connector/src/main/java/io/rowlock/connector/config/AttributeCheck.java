@@ -238,7 +238,7 @@ public final class AttributeCheck {
                 .anyMatch(className -> className != null && isCustomSerde(className.strip()));
     }
 
-    private static boolean isCustomSerde(String className) {
+    static boolean isCustomSerde(String className) {
         return !className.isEmpty()
                 && !className.equals(Encoder.OBJECT_MAPPER)
                 && !className.equals(Encoder.JSON)

@@ -34,6 +34,9 @@ public final class ChannelSignatures {
     private final BeanManager beans;
     private final Map<String, Type> completed = new ConcurrentHashMap<>();
 
+    /** The methods of all channels, once they were needed. */
+    private volatile @Nullable List<Method> annotated;
+
     public ChannelSignatures(BeanManager beans) {
         this.beans = beans;
     }
@@ -83,12 +86,22 @@ public final class ChannelSignatures {
     }
 
     private List<Method> methods(Predicate<Method> wanted) {
+        List<Method> all = annotated;
+        if (all == null) {
+            all = findAnnotated();
+            annotated = all;
+        }
+        return all.stream().filter(wanted).toList();
+    }
+
+    private List<Method> findAnnotated() {
         return beans.getBeans(Object.class, Any.Literal.INSTANCE).stream()
                 .flatMap(bean -> Stream.concat(
                         Members.of(bean.getBeanClass()::getDeclaredMethods),
                         Members.of(bean.getBeanClass()::getMethods)))
                 .filter(method -> !method.isBridge())
-                .filter(wanted)
+                .filter(method -> !MethodChannels.incoming(method).isEmpty()
+                        || !MethodChannels.outgoing(method).isEmpty())
                 .distinct()
                 .toList();
     }

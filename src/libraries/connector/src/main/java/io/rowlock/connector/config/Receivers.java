@@ -40,7 +40,8 @@ public final class Receivers {
         Type returned = method.getGenericReturnType();
         if (method.isAnnotationPresent(Acknowledgment.class)
                 || MethodChannels.outgoing(method).isEmpty()
-                || !isStream(returned)) {
+                || !isStream(returned)
+                || ResultShapes.isCollected(method)) {
             return false;
         }
         if (method.getParameterCount() == 0) {
@@ -126,7 +127,7 @@ public final class Receivers {
                         .anyMatch(type -> type.getTypeName().startsWith(KafkaTransactions.class.getName()));
     }
 
-    private static boolean isStream(Type type) {
+    static boolean isStream(Type type) {
         return STREAM.matcher(type.getTypeName()).matches();
     }
 

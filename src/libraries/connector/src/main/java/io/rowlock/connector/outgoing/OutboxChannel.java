@@ -20,18 +20,21 @@ import io.rowlock.connector.sql.OutboxBuffer;
 import io.rowlock.connector.sql.OutboxDatabases;
 import io.rowlock.connector.sql.ReactiveDatabase;
 import io.rowlock.connector.sql.ReactiveDatabase.Transaction;
+import io.rowlock.connector.sql.Rollbacks;
 import io.rowlock.connector.sql.SqlRuntime;
 import io.rowlock.ports.SystemClock;
 import io.rowlock.positions.RelayWakeUps;
 import io.rowlock.positions.RelayWatch;
 import io.rowlock.positions.SqlFailures;
 import io.rowlock.positions.SqlSession;
+import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
 import io.smallrye.reactive.messaging.providers.helpers.MultiUtils;
 import io.vertx.core.Vertx;
 import java.sql.SQLException;
 import java.sql.SQLTimeoutException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -99,13 +102,15 @@ public final class OutboxChannel {
         requireBlockingTransaction();
         JdbcDatabase database = databases.jdbc().get();
         requireOpen(database.runtime());
-        Message<?> message;
+        List<Message<?>> written;
         try {
-            message = interceptor.apply(sent);
-            if (!database.runtime().isRollbackOnly() && entities.needFlush(ForeignTypes.payload(message))) {
+            Message<?> whole = interceptor.apply(sent);
+            List<Message<?>> parts = Results.split(whole, encoder.splits());
+            if (!database.runtime().isRollbackOnly() && needFlush(parts)) {
                 database.runtime().persistenceContexts().flush();
             }
-            insertOrBuffer(database, message, encode(message));
+            insertAll(database, parts);
+            written = parts.isEmpty() ? List.of(whole) : parts;
         } catch (SQLException e) {
             database.runtime().setRollbackOnly();
             throw writeFailure(e);
@@ -117,19 +122,43 @@ public final class OutboxChannel {
             if (isCommitted) {
                 wakeUps.onCommitted(() -> database.commitAsync(session -> session.query(RelayWakeUps.NOTIFY)));
             }
-            var unused = (isCommitted
-                            ? message.ack()
-                            : message.nack(new IllegalStateException(
-                                    "The transaction that wrote to channel " + name + " rolled back")))
-                    .whenComplete((done, failure) -> {
-                        if (failure != null) {
-                            LOG.log(
-                                    System.Logger.Level.WARNING,
-                                    "Channel " + name + ": an ack or nack handler failed",
-                                    failure);
-                        }
-                    });
+            written.forEach(message -> settle(message, isCommitted));
         });
+    }
+
+    private boolean needFlush(List<Message<?>> messages) {
+        return messages.stream().anyMatch(message -> entities.needFlush(ForeignTypes.payload(message)));
+    }
+
+    private void insertAll(JdbcDatabase database, List<Message<?>> messages) throws SQLException {
+        if (messages.isEmpty()) {
+            // An insert would have shown that the transaction cannot commit.
+            database.inCurrentTransaction(Rollbacks::requireNotAborted);
+        }
+        boolean opensBuffer = messages.size() > 1 && OutboxBuffer.of(database.runtime()) == null;
+        try (OutboxBuffer own = opensBuffer ? OutboxBuffer.open(database.runtime()) : null) {
+            for (Message<?> message : messages) {
+                insertOrBuffer(database, message, encode(message));
+            }
+            if (own != null) {
+                own.flush();
+            }
+        }
+    }
+
+    private void settle(Message<?> message, boolean isCommitted) {
+        var unused = (isCommitted
+                        ? message.ack()
+                        : message.nack(new IllegalStateException(
+                                "The transaction that wrote to channel " + name + " rolled back")))
+                .whenComplete((done, failure) -> {
+                    if (failure != null) {
+                        LOG.log(
+                                System.Logger.Level.WARNING,
+                                "Channel " + name + ": an ack or nack handler failed",
+                                failure);
+                    }
+                });
     }
 
     /** After its transaction has ended, a connection may still accept a row, which nothing would commit. */
@@ -159,19 +188,27 @@ public final class OutboxChannel {
             return transaction == null
                     ? Uni.createFrom().voidItem().invoke(() -> write(message))
                     : Uni.createFrom()
-                            .deferred(() -> send(transaction, interceptor.apply(message)))
+                            .deferred(() ->
+                                    sendAll(transaction, Results.split(interceptor.apply(message), encoder.splits())))
                             .onFailure()
                             .invoke(transaction::setRollbackOnly);
         });
     }
 
+    private Uni<Void> sendAll(Transaction transaction, List<Message<?>> messages) {
+        Uni<Void> flushed =
+                needFlush(messages) ? transaction.flush() : Uni.createFrom().voidItem();
+        return flushed.chain(() -> Multi.createFrom()
+                .iterable(messages)
+                .onItem()
+                .transformToUniAndConcatenate(message -> send(transaction, message))
+                .onItem()
+                .ignoreAsUni());
+    }
+
     private Uni<Void> send(Transaction transaction, Message<?> message) {
         io.vertx.core.Context caller = Vertx.currentContext();
-        Uni<Void> flushed = entities.needFlush(ForeignTypes.payload(message))
-                ? transaction.flush()
-                : Uni.createFrom().voidItem();
-        return flushed.chain(
-                        () -> worker.<OutgoingRecord>run(() -> Uni.createFrom().item(encode(message))))
+        return worker.<OutgoingRecord>run(() -> Uni.createFrom().item(encode(message)))
                 .emitOn(task -> caller.runOnContext(nothing -> task.run()))
                 .chain(record -> {
                     if (!transaction.equals(reactiveTransaction())) {

@@ -102,7 +102,12 @@ public final class OutgoingChannel {
     }
 
     public Flow.Subscriber<? extends Message<?>> subscriber() {
-        return MultiUtils.via(sender, messages -> messages.onFailure().invoke(health::markFailed));
+        return encoder.splits()
+                ? MultiUtils.<Message<?>, Message<?>>via(
+                        results -> MultiUtils.via(Results.splitAll(name, results, true), sender)
+                                .onFailure()
+                                .invoke(health::markFailed))
+                : MultiUtils.via(sender, messages -> messages.onFailure().invoke(health::markFailed));
     }
 
     /** Never fails: the outcome goes to the message's ack or nack. */

@@ -18,6 +18,7 @@ import io.rowlock.connector.compat.SmallRyeMetadata;
 import io.rowlock.connector.compat.UpstreamRecord;
 import io.rowlock.connector.config.ApplicationBeans;
 import io.rowlock.connector.config.DeclaredTypes;
+import io.rowlock.connector.config.ResultShapes;
 import io.rowlock.connector.reply.ReplyConsumer;
 import io.rowlock.connector.serde.ChannelJson;
 import io.rowlock.connector.serde.Encoder;
@@ -45,6 +46,7 @@ final class RecordEncoder {
     private final String topic;
 
     private final int partition;
+    private final boolean splits;
     private final KeyPropagation propagation;
     private final Set<String> propagatedHeaders;
     private final BinaryCloudEvents events;
@@ -84,9 +86,15 @@ final class RecordEncoder {
                 .filter(name -> !name.isEmpty())
                 .collect(Collectors.toSet());
         events = new BinaryCloudEvents(config);
-        DeclaredTypes declared = DeclaredTypes.outgoing(beans.signatures(), config.getChannel(), false);
+        splits = new ResultShapes(config.getChannel(), attributes, beans.signatures()).splits();
+        DeclaredTypes declared = DeclaredTypes.outgoing(beans.signatures(), config.getChannel(), splits);
         keys = encoder(config.getKeySerializer().orElse(null), true, declared.keys(), attributes, beans);
         values = encoder(config.getValueSerializer().orElse(null), false, declared.values(), attributes, beans);
+    }
+
+    /** Whether the caller must pass the elements of a collection or an {@code Optional}, with {@link Results}. */
+    boolean splits() {
+        return splits;
     }
 
     private Encoder encoder(

@@ -101,7 +101,7 @@ public record BasicFormat<T>(String name, Class<T> type, Function<T, byte[]> wri
     }
 
     /** Returns the format that reads this type, or null. */
-    static @Nullable BasicFormat<?> forType(Class<?> type) {
+    public static @Nullable BasicFormat<?> forType(Class<?> type) {
         return ALL.stream().filter(format -> format.type == type).findFirst().orElse(null);
     }
 

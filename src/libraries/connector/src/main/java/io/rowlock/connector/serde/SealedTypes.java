@@ -16,7 +16,7 @@ public final class SealedTypes {
     private SealedTypes() {}
 
     /** An enum whose constants have bodies is sealed too, and so is an interface of {@code String}. Neither counts. */
-    static boolean isSealed(Class<?> type) {
+    public static boolean isSealed(Class<?> type) {
         return type.isSealed() && !type.isEnum() && PayloadClasses.isOfApplication(type);
     }
 
@@ -25,7 +25,7 @@ public final class SealedTypes {
     }
 
     /** Returns the class and all its supertypes. */
-    static Stream<Class<?>> lineage(Class<?> type) {
+    public static Stream<Class<?>> lineage(Class<?> type) {
         return Stream.concat(Stream.of(type), parents(type).flatMap(SealedTypes::lineage))
                 .distinct();
     }
@@ -80,7 +80,7 @@ public final class SealedTypes {
     }
 
     /** Returns {@code Object} for a wildcard, a type variable or a generic array. */
-    static Class<?> rawClass(Type type) {
+    public static Class<?> rawClass(Type type) {
         Type raw = type instanceof ParameterizedType generic ? generic.getRawType() : type;
         return raw instanceof Class<?> known ? known : Object.class;
     }

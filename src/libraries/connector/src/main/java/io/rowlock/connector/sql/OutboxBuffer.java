@@ -30,7 +30,7 @@ public final class OutboxBuffer implements AutoCloseable {
 
     private OutboxBuffer() {}
 
-    static OutboxBuffer open(SqlRuntime runtime) {
+    public static OutboxBuffer open(SqlRuntime runtime) {
         OutboxBuffer buffer = new OutboxBuffer();
         runtime.setResource(OutboxBuffer.class, buffer);
         return buffer;

@@ -55,7 +55,7 @@ public final class Rollbacks {
     }
 
     /** After an SQL error that the method has caught, PostgreSQL turns the commit into a rollback, and reports no error. */
-    static CompletionStage<Boolean> requireNotAborted(SqlSession session) {
+    public static CompletionStage<Boolean> requireNotAborted(SqlSession session) {
         return session.requireNotAborted().exceptionally(failure -> {
             throw new IllegalStateException(
                     "The method has returned, but its transaction has failed: "

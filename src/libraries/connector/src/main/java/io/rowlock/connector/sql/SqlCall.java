@@ -1,5 +1,6 @@
 package io.rowlock.connector.sql;
 
+import io.rowlock.connector.outgoing.Results;
 import io.rowlock.positions.SqlFailures;
 import java.lang.reflect.Method;
 import java.sql.SQLException;
@@ -44,7 +45,8 @@ final class SqlCall {
 
     /** Runs the work in the current transaction, after the position and before the result. Returns null if the work was skipped. */
     @Nullable
-    Object run(Callable<@Nullable Object> work, @Nullable Repeat repeat) throws Exception {
+    Object run(Callable<@Nullable Object> body, @Nullable Repeat repeat) throws Exception {
+        Callable<@Nullable Object> work = () -> Results.collect(body.call());
         ClaimAttempt claims = ClaimAttempt.begin(message);
         if (claims == null) {
             database = writers.get(0).database().get();
@@ -67,7 +69,8 @@ final class SqlCall {
                 group.runAfter(
                         claims.followers(),
                         own,
-                        joining -> write(joining, Rollbacks.callOuter(runtime, () -> repeat.with(joining))));
+                        joining -> write(
+                                joining, Rollbacks.callOuter(runtime, () -> Results.collect(repeat.with(joining)))));
             }
             return result;
         } catch (Exception | Error e) {

@@ -7,6 +7,7 @@ import io.rowlock.connector.compat.Members;
 import io.rowlock.connector.config.ChannelSignatures;
 import io.rowlock.connector.config.GroupAttributes;
 import io.rowlock.connector.config.MethodChannels;
+import io.rowlock.connector.config.ResultShapes;
 import io.rowlock.connector.config.TopicSelection;
 import io.rowlock.positions.GroupLimit;
 import io.smallrye.mutiny.Uni;
@@ -272,7 +273,7 @@ public final class SqlModes {
                 runtime.isTransactional(method)
                         && !MethodChannels.incoming(method).isEmpty(),
                 name(method) + " needs @Incoming, and @Transactional with the type REQUIRED or REQUIRES_NEW");
-        Class<?> returned = method.getReturnType();
+        Class<?> returned = ResultShapes.isCollected(method) ? List.class : method.getReturnType();
         rules.require(
                 method.getParameterCount() > 0
                         && Stream.concat(Stream.of(returned), Arrays.stream(method.getParameterTypes()))

@@ -133,6 +133,7 @@ public class Channels {
         String name = ChannelConfig.nameOf(config);
         List<Method> methods = new ChannelSignatures(beans).outgoingMethods(name);
         ServerRules.checkSql(config, "outbox", methods);
+        ServerRules.checkResults(name, methods);
         // A request calls a method that generates messages. It may block, and must not hold up the deployment.
         boolean isGenerated = methods.stream()
                 .anyMatch(method -> MethodChannels.incoming(method).isEmpty());

@@ -96,6 +96,19 @@ final class ServerRules {
         }
     }
 
+    /** The connector splits a collection, and would write the server's messages in it as JSON. */
+    static void checkResults(String channel, List<Method> methods) {
+        for (Method method : methods) {
+            if (method.getGenericReturnType()
+                    .getTypeName()
+                    .matches(".*java\\.util\\.\\w+<[^<]*\\.reactive\\.messaging\\.Message<.*")) {
+                throw new IllegalArgumentException(
+                        "Channel " + channel + " cannot write the messages in the result of " + method.getName()
+                                + ". Return payloads, or a Record or a ProducerRecord of io.rowlock.connector for each");
+            }
+        }
+    }
+
     private static void checkTypes(String channel, List<Type> consumed) {
         for (Type type : consumed) {
             if (type.getTypeName()

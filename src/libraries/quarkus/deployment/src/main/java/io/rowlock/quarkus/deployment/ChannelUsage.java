@@ -21,9 +21,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param type the declared type that holds the payload, such as {@code Multi<Message<Order>>}
  * @param reply the type of the replies to a request, or null
+ * @param isOneResult whether a method returns the type, and that is no stream
  */
 record ChannelUsage(
-        ClassInfo declaringClass, Type type, @Nullable Type reply, boolean isTransactional) {
+        ClassInfo declaringClass, Type type, @Nullable Type reply, boolean isTransactional, boolean isOneResult) {
 
     private static final String SMALLRYE = "io.smallrye.reactive.messaging.";
     private static final Set<String> LOOKUPS = Set.of(
@@ -40,7 +41,8 @@ record ChannelUsage(
                         method.declaringClass(),
                         channel.isIncoming() ? consumed(method) : produced(method),
                         null,
-                        false));
+                        false,
+                        !channel.isIncoming() && !RecordType.isStream(method.returnType())));
             }
         }
         for (AnnotationInstance annotation : annotations(index, Channel.class, channel)) {
@@ -101,7 +103,11 @@ record ChannelUsage(
             addInjection(usages, channel, owner, arguments.get(0));
         } else if (isEmitter != channel.isIncoming()) {
             usages.add(new ChannelUsage(
-                    owner, isEmitter ? arguments.get(0) : type, isRequest ? arguments.get(1) : null, isTransactional));
+                    owner,
+                    isEmitter ? arguments.get(0) : type,
+                    isRequest ? arguments.get(1) : null,
+                    isTransactional,
+                    false));
         }
     }
 }

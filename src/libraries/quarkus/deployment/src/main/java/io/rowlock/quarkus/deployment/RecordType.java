@@ -60,7 +60,7 @@ record RecordType(@Nullable Type key, @Nullable Type value, boolean isBatch) {
             Set.of(SMALLRYE + "Targeted", SMALLRYE + "TargetedMessages", "java.lang.Void", "void");
     private static final RecordType UNKNOWN = new RecordType(null, null, false);
 
-    /** @param listIsBatch whether a {@code List} holds the payloads of several records, and is not one payload */
+    /** @param listIsBatch whether a {@code List}, or another container in a result, holds the payloads of several records, and is not one payload */
     static RecordType of(Type declared, boolean isIncoming, boolean listIsBatch) {
         Type type = declared.kind() == Type.Kind.WILDCARD_TYPE ? bound(declared) : declared;
         String name = type.name().toString();
@@ -74,11 +74,19 @@ record RecordType(@Nullable Type key, @Nullable Type value, boolean isBatch) {
                     ? new RecordType(null, null, BATCHES.contains(name))
                     : new RecordType(known(arguments.get(0)), known(arguments.get(1)), BATCHES.contains(name));
         }
-        if (listIsBatch && name.equals(List.class.getName()) && !arguments.isEmpty()) {
+        // The generic types of java.util with one argument are its collections and Optional.
+        boolean hasElements = isIncoming ? name.equals(List.class.getName()) : name.matches("java\\.util\\.\\w+");
+        if (listIsBatch && hasElements && arguments.size() == 1) {
             RecordType element = of(arguments.get(0), isIncoming, false);
             return new RecordType(element.key(), element.value(), true);
         }
         return new RecordType(null, known(type), false);
+    }
+
+    static boolean isStream(Type type) {
+        return type.name()
+                .toString()
+                .matches(".*[.$](\\w*Multi|MultiSplitter|Flow|(Publisher|Processor|Subscriber)(Builder)?)");
     }
 
     static List<Type> arguments(Type type) {

@@ -1,5 +1,8 @@
 package io.rowlock.quarkus.deployment;
 
+import io.rowlock.connector.config.ResultShapes;
+import io.rowlock.connector.serde.Encoder;
+import io.rowlock.quarkus.runtime.WireFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -40,11 +43,19 @@ final class SerdeDetection {
                         .map(Boolean::parseBoolean)
                         .orElse(true);
         List<RecordType> types = usages.stream()
-                .map(usage -> RecordType.of(usage.type(), isIncoming, listIsBatch))
+                .map(usage ->
+                        RecordType.of(usage.type(), isIncoming, isIncoming ? listIsBatch : detection.maySplit(usage)))
                 .toList();
         String kind = isIncoming ? "deserializer" : "serializer";
         detection.choose("key." + kind, types.stream().map(RecordType::key));
         detection.choose("value." + kind, types.stream().map(RecordType::value));
+        if (!isIncoming && channel.configured(config, ResultShapes.ATTRIBUTE).isEmpty()) {
+            types.stream()
+                    .filter(RecordType::isBatch)
+                    .map(RecordType::value)
+                    .filter(Objects::nonNull)
+                    .forEach(detection::leaveBasicFormatOpen);
+        }
         detection.choose(
                 "reply.value.deserializer",
                 usages.stream()
@@ -60,6 +71,24 @@ final class SerdeDetection {
                     "transactional.id", "${quarkus.application.name}-" + channel.name() + "-${quarkus.uuid}");
         }
         return detection.attributes;
+    }
+
+    /** Without the attribute, the connector splits a method's result or rejects the start, unless a serializer takes it whole. */
+    private boolean maySplit(ChannelUsage usage) {
+        Type whole = RecordType.of(usage.type(), false, false).value();
+        return channel.configured(config, ResultShapes.ATTRIBUTE)
+                .map(Boolean::parseBoolean)
+                .orElseGet(() -> usage.isOneResult()
+                        && whole != null
+                        && finder.find(whole, false)
+                                .filter(serde -> serde.name().equals(Encoder.JSON))
+                                .isPresent());
+    }
+
+    /** The application may set the attribute only at run time, and the format of an element could not write the whole result. */
+    private void leaveBasicFormatOpen(Type element) {
+        WireFormat.basicSerde(element.name().toString(), "Serializer")
+                .ifPresent(serde -> attributes.remove("value.serializer", serde));
     }
 
     /** If the signatures need different serdes, none is set, and the connector goes by each type at run time. */

@@ -69,7 +69,7 @@ public class SerdeProcessor {
     static Stream<Type> payloadTypes(ChannelUsage usage, boolean isIncoming) {
         return Stream.of(usage.type(), usage.reply())
                 .filter(Objects::nonNull)
-                .map(type -> RecordType.of(type, isIncoming, isIncoming))
+                .map(type -> RecordType.of(type, isIncoming, true))
                 .flatMap(record -> Stream.of(record.key(), record.value()))
                 .filter(Objects::nonNull);
     }

@@ -91,6 +91,15 @@ class SerdeDetectionTest {
         @Outgoing("placed")
         abstract Multi<Event.Placed> placed();
 
+        @Outgoing("elements")
+        abstract CompletionStage<List<Record<UUID, Sku>>> elements();
+
+        @Outgoing("texts")
+        abstract List<String> texts();
+
+        @Outgoing("lists")
+        abstract Multi<List<Sku>> lists();
+
         @Outgoing("json")
         abstract Multi<? extends Order> json();
     }
@@ -121,6 +130,9 @@ class SerdeDetectionTest {
         "list, true, batch=true value.deserializer=json:Order",
         "records, true, batch=true key.deserializer=IntegerDeserializer value.deserializer=json:Boolean",
         "json, false, value.serializer=json",
+        "elements, false, key.serializer=UUIDSerializer value.serializer=SkuSerializer",
+        "texts, false, ''",
+        "lists, false, value.serializer=json",
         "generic, true, ''",
         "mixed, true, ''",
         "targeted, false, ''",

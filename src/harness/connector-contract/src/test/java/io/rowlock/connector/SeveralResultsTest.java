@@ -1,0 +1,103 @@
+package io.rowlock.connector;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.rowlock.connector.outgoing.Results;
+import io.rowlock.embedded.EmbeddedBroker;
+import io.rowlock.embedded.junit.WithRowlock;
+import io.rowlock.testkit.wait.Wait;
+import io.smallrye.mutiny.Multi;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import org.eclipse.microprofile.reactive.messaging.Incoming;
+import org.eclipse.microprofile.reactive.messaging.Outgoing;
+import org.junit.jupiter.api.Test;
+
+/** A result that stands for several records, or for none, on a channel without an outbox. */
+@WithRowlock(topics = {"topic", "out"})
+class SeveralResultsTest {
+
+    /** The word {@code null} becomes a null element, and {@code large} one that the broker rejects. */
+    @ApplicationScoped
+    static class Words {
+        @Incoming("in")
+        @Outgoing("out")
+        List<String> split(String line) {
+            return Arrays.stream(line.split(" "))
+                    .filter(word -> !word.isEmpty())
+                    .map(word -> word.equals("null") ? null : word.replace("large", "x".repeat(2 << 20)))
+                    .toList();
+        }
+    }
+
+    public static class Joining implements Serializer<List<String>> {
+        @Override
+        public byte[] serialize(String topic, List<String> words) {
+            return String.join("+", words).getBytes(UTF_8);
+        }
+    }
+
+    private static Application start(EmbeddedBroker broker, String attribute, String value) {
+        Map<String, String> config = IncomingConfig.ofRowlock(
+                broker, "failure-strategy", "dead-letter-queue", "auto.commit.interval.ms", "50");
+        config.put("mp.messaging.outgoing.out.connector", "rowlock");
+        config.put("mp.messaging.outgoing.out." + attribute, value);
+        return Application.start(config, Words.class);
+    }
+
+    @Test
+    void aListThatMayBeOneRecordFailsTheStart(EmbeddedBroker broker) {
+        assertThatThrownBy(() -> start(broker, "topic", "out"))
+                .hasStackTraceContaining("method split returns java.util.List<java.lang.String>")
+                .hasStackTraceContaining("set mp.messaging.outgoing.out.split-results=true")
+                .hasStackTraceContaining("set mp.messaging.outgoing.out.split-results=false");
+    }
+
+    @Test
+    void aRecordIsAcknowledgedWithItsLastElementAndFailsOnceWithAnyOfThem(EmbeddedBroker broker) {
+        Topics topics = new Topics(broker);
+        topics.write("topic", "a b", "c null", "large large", "d", " ");
+
+        try (Application application = start(broker, "split-results", "true")) {
+            Wait.until(
+                    "all records are committed",
+                    () -> topics.committed(IncomingConfig.GROUP, "topic").equals(Map.of(0, 5L)));
+        }
+
+        assertThat(topics.read("out", 3))
+                .extracting(record -> Topics.text(record.key()) + "=" + Topics.text(record.value()))
+                .containsExactly("a b=a", "a b=b", "d=d");
+        assertThat(topics.readValues("dead-letter-topic-in", 2)).containsExactlyInAnyOrder("c null", "large large");
+    }
+
+    @Test
+    void aListStaysOneRecordIfTheChannelSaysSo(EmbeddedBroker broker) {
+        Topics topics = new Topics(broker);
+        topics.write("topic", "a b");
+
+        try (Application application = start(broker, "split-results", "false")) {
+            assertThat(topics.readValues("out", 1)).containsExactly("[\"a\",\"b\"]");
+        }
+    }
+
+    @Test
+    void aListStaysOneRecordIfTheSerializerTakesLists(EmbeddedBroker broker) {
+        Topics topics = new Topics(broker);
+        topics.write("topic", "a b");
+
+        try (Application application = start(broker, "value.serializer", Joining.class.getName())) {
+            assertThat(topics.readValues("out", 1)).containsExactly("a+b");
+        }
+    }
+
+    @Test
+    void theStreamOfABlockingMethodHasALimit() {
+        assertThat(Results.collect(Multi.createFrom().range(0, 100_000))).isNotNull();
+        assertThatThrownBy(() -> Results.collect(Multi.createFrom().range(0, 100_001)))
+                .hasMessageContaining("more than 100000 items");
+    }
+}
