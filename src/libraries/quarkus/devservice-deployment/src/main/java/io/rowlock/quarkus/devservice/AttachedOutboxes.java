@@ -18,10 +18,20 @@ final class AttachedOutboxes {
      */
     synchronized void attach(EmbeddedBroker broker, Properties source) {
         String url = Objects.requireNonNull(source.getProperty("url"));
-        if (!urls.contains(url)) {
+        if (urls.contains(url)) {
+            return;
+        }
+        Thread thread = Thread.currentThread();
+        ClassLoader application = thread.getContextClassLoader();
+        // The relay's threads inherit the context class loader. With the application's, Vert.x would load a JSON
+        // codec that does not fit the broker's copy of its classes.
+        thread.setContextClassLoader(AttachedOutboxes.class.getClassLoader());
+        try {
             broker.attachOutbox(
                     "dev-" + (urls.size() + 1), url, source.getProperty("username"), source.getProperty("password"));
             urls.add(url);
+        } finally {
+            thread.setContextClassLoader(application);
         }
     }
 }
