@@ -56,6 +56,7 @@ class PublicApiTest {
                         "ProducerRecord",
                         "Record",
                         "ScheduledDelivery",
+                        "ScheduledRecords",
                         "SerializationException",
                         "SerializationFailureHandler",
                         "Serializer",

@@ -95,6 +95,30 @@ class SeveralResultsTest {
     }
 
     @Test
+    void aCancellationGoesToThePartitionOfItsKeyOrToAll(EmbeddedBroker broker) {
+        broker.createTopic("out.scheduled", 3);
+
+        try (Application application = start(broker, "split-results", "true")) {
+            ScheduledRecords scheduled = application.bean(ScheduledRecords.class);
+            scheduled
+                    .sendCancellation("out", "ada", "keyed")
+                    .toCompletableFuture()
+                    .join();
+            scheduled
+                    .sendCancellation("out", null, "keyless")
+                    .toCompletableFuture()
+                    .join();
+            assertThatThrownBy(() -> scheduled.cancel("out", "keyed")).hasMessageContaining("call sendCancellation");
+            assertThatThrownBy(() -> scheduled.cancel("in", "keyed")).hasMessageContaining("no outgoing channel in");
+        }
+
+        assertThat(new Topics(broker).read("out.scheduled", 4))
+                .extracting(record -> Topics.header(record, "rowlock-cancel") + " "
+                        + (record.key() == null ? record.partition() : Topics.text(record.key())))
+                .containsExactlyInAnyOrder("keyed ada", "keyless 0", "keyless 1", "keyless 2");
+    }
+
+    @Test
     void theStreamOfABlockingMethodHasALimit() {
         assertThat(Results.collect(Multi.createFrom().range(0, 100_000))).isNotNull();
         assertThatThrownBy(() -> Results.collect(Multi.createFrom().range(0, 100_001)))

@@ -9,6 +9,7 @@ import io.quarkus.hibernate.reactive.panache.common.WithTransaction;
 import io.quarkus.test.junit.QuarkusTest;
 import io.rowlock.connector.ConsumerRecord;
 import io.rowlock.connector.ScheduledDelivery;
+import io.rowlock.connector.ScheduledRecords;
 import io.rowlock.connector.sql.ReactiveDatabase;
 import io.rowlock.quarkus.test.RowlockCompanion;
 import io.rowlock.reactiveapp.Handlers.Note;
@@ -23,6 +24,7 @@ import jakarta.inject.Inject;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.reactive.messaging.Channel;
 import org.eclipse.microprofile.reactive.messaging.Message;
@@ -53,6 +55,9 @@ class DevServiceTest {
 
     @Inject
     Pool pool;
+
+    @Inject
+    ScheduledRecords scheduled;
 
     @Inject
     Counter.Increments increments;
@@ -107,6 +112,21 @@ class DevServiceTest {
         assertThat(companion.awaitRecords("notes", 3, Note.class))
                 .extracting(record -> Objects.requireNonNull(record.value()).text())
                 .containsExactly("managed", "stateless", "scheduled");
+    }
+
+    @Test
+    void aCancellationJoinsTheTransaction() throws Throwable {
+        subscribeAndAwait(() -> Panache.withTransaction(() -> notes.sendMessage(Message.of(new Note("never"))
+                .addMetadata(
+                        ScheduledDelivery.at(Instant.now().plusSeconds(3_600)).withId("note")))));
+        Supplier<Uni<Boolean>> cancel = () -> scheduled.cancelReactive("notes", "note");
+
+        assertThatThrownBy(() -> subscribeAndAwait(cancel)).hasMessageContaining("not in a transaction");
+        Boolean undone = subscribeAndAwait(() ->
+                sessions.withTransaction((session, transaction) -> cancel.get().invoke(transaction::markForRollback)));
+        assertThat(undone).isTrue();
+        assertThat(subscribeAndAwait(() -> Panache.withTransaction(cancel))).isTrue();
+        assertThat(subscribeAndAwait(() -> Panache.withTransaction(cancel))).isFalse();
     }
 
     @Test

@@ -1,10 +1,13 @@
 package io.rowlock.sqlapp;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quarkus.narayana.jta.QuarkusTransaction;
 import io.quarkus.test.junit.QuarkusTest;
 import io.rowlock.connector.ConsumerRecord;
+import io.rowlock.connector.ScheduledDelivery;
+import io.rowlock.connector.ScheduledRecords;
 import io.rowlock.quarkus.test.RowlockCompanion;
 import io.rowlock.sqlapp.OrderEvents.Break;
 import io.rowlock.sqlapp.OrderEvents.Event;
@@ -13,7 +16,11 @@ import io.rowlock.sqlapp.OrderEvents.Reserved;
 import io.rowlock.testkit.tier.SafetyTier;
 import io.rowlock.testkit.wait.Wait;
 import jakarta.inject.Inject;
+import java.time.Instant;
 import java.util.List;
+import org.eclipse.microprofile.reactive.messaging.Channel;
+import org.eclipse.microprofile.reactive.messaging.Emitter;
+import org.eclipse.microprofile.reactive.messaging.Message;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,6 +39,13 @@ class OrderEventsTest {
 
     @Inject
     OrderEvents methods;
+
+    @Inject
+    ScheduledRecords scheduled;
+
+    @Inject
+    @Channel("reminders")
+    Emitter<String> reminders;
 
     private RowlockCompanion companion;
 
@@ -98,6 +112,39 @@ class OrderEventsTest {
         companion.awaitCaughtUp("deferred", "deferred");
         assertThat(query("SELECT convert_from(value, 'UTF8') FROM rowlock.scheduled WHERE id = 'expire-1'"))
                 .containsExactly("{\"type\":\"Expired\",\"id\":\"1\"}");
+    }
+
+    @Test
+    void aCancellationJoinsTheTransaction() {
+        query("SELECT rowlock.schedule('cancel-me', now() + interval '1 hour', 'deferred-out', 'ada', 'late') IS NULL");
+
+        assertThatThrownBy(() -> scheduled.cancel("deferred-out", "cancel-me"))
+                .hasMessageContaining("not in a JTA transaction");
+        QuarkusTransaction.begin();
+        assertThat(scheduled.cancel("deferred-out", "cancel-me")).isTrue();
+        QuarkusTransaction.rollback();
+
+        assertThat(QuarkusTransaction.requiringNew().call(() -> scheduled.cancel("deferred-out", "cancel-me")))
+                .isTrue();
+        assertThat(QuarkusTransaction.requiringNew().call(() -> scheduled.cancel("deferred-out", "cancel-me")))
+                .isFalse();
+    }
+
+    @Test
+    void aCancellationInTheSchedulingTopicRemovesItsRecord() {
+        query("SELECT rowlock.open_intake('reminders') IS NULL");
+        String pending = "SELECT id FROM rowlock.scheduled WHERE id = 'reminders.scheduled/call'";
+        reminders.send(Message.of("call Ada")
+                .addMetadata(
+                        ScheduledDelivery.at(Instant.now().plusSeconds(3_600)).withId("call")));
+        Wait.until("the record is scheduled", () -> !query(pending).isEmpty());
+
+        scheduled
+                .sendCancellation("reminders", null, "call")
+                .toCompletableFuture()
+                .join();
+
+        Wait.until("the record is cancelled", () -> query(pending).isEmpty());
     }
 
     private static List<String> query(String sql) {

@@ -35,7 +35,7 @@ public final class ScheduledDelivery {
     }
 
     /**
-     * Returns the same delivery with an id, by which it can be cancelled.
+     * Returns the same delivery with an id, by which {@link ScheduledRecords} can cancel it.
      *
      * @throws IllegalArgumentException unless the id has 1 to 250 bytes in UTF-8, and no NUL
      */

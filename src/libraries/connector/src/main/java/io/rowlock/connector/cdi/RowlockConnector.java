@@ -230,14 +230,20 @@ public class RowlockConnector implements InboundConnector, OutboundConnector, He
 
     /** @throws IllegalArgumentException unless this connector has such an outgoing channel with a {@code transactional.id} */
     ChannelTransactions transactions(String channel) {
-        return outgoing.stream()
-                .filter(each -> each.name().equals(channel))
-                .flatMap(each -> each.transactions().stream())
-                .findFirst()
+        return outgoingChannel(channel)
+                .flatMap(OutgoingChannel::transactions)
                 .orElseThrow(
                         () -> new IllegalArgumentException(
                                 "Channel " + channel
                                         + ": io.rowlock.connector.KafkaTransactions needs an outgoing channel with connector=rowlock and a transactional.id"));
+    }
+
+    Optional<OutgoingChannel> outgoingChannel(String name) {
+        return outgoing.stream().filter(each -> each.name().equals(name)).findFirst();
+    }
+
+    Optional<OutboxChannel> outboxChannel(String name) {
+        return outboxes.stream().filter(each -> each.name().equals(name)).findFirst();
     }
 
     /** For the runtime that connects the methods. */

@@ -8,10 +8,22 @@ import io.rowlock.connector.ScheduledDelivery;
 import java.util.ArrayList;
 import java.util.List;
 import org.eclipse.microprofile.reactive.messaging.Message;
+import org.jspecify.annotations.Nullable;
 
 /** Redirects the record of a message with {@link ScheduledDelivery} to its topic's intake. */
 final class Intake {
+
     private Intake() {}
+
+    static String of(String topic) {
+        return topic + ".scheduled";
+    }
+
+    /** @param partition null to partition by the key */
+    static OutgoingRecord cancellation(String topic, @Nullable Integer partition, byte @Nullable [] key, String id) {
+        return new OutgoingRecord(
+                of(topic), partition, null, key, null, List.of(new RecordHeader("rowlock-cancel", id.getBytes(UTF_8))));
+    }
 
     /**
      * Returns the record to send. The serializers have already run, so their schemas are those of the final topic.
@@ -35,6 +47,6 @@ final class Intake {
         if (id != null) {
             headers.add(new RecordHeader("rowlock-schedule-id", id.getBytes(UTF_8)));
         }
-        return new OutgoingRecord(record.topic() + ".scheduled", null, null, record.key(), record.value(), headers);
+        return new OutgoingRecord(of(record.topic()), null, null, record.key(), record.value(), headers);
     }
 }

@@ -90,6 +90,10 @@ public final class OutboxChannel {
         health.warnings(watch::problem);
     }
 
+    public String name() {
+        return name;
+    }
+
     public ChannelHealth health() {
         return health;
     }
@@ -273,6 +277,44 @@ public final class OutboxChannel {
     private IllegalStateException writeFailure(Throwable cause) {
         return new IllegalStateException(
                 "Channel " + name + " failed to write to the outbox: " + cause.getMessage(), cause);
+    }
+
+    /** Cancels a scheduled record in the calling thread's transaction, and returns whether it was pending. Blocks. */
+    public boolean cancel(String id) {
+        Transaction reactive = reactiveTransaction();
+        if (reactive != null) {
+            reactive.setRollbackOnly();
+            throw new IllegalStateException("A reactive transaction cannot block for channel " + name
+                    + ". Chain the Uni of cancelReactive into it");
+        }
+        JdbcDatabase database = databases.jdbc().get();
+        requireOpen(database.runtime());
+        try {
+            return database.inCurrentTransaction(session -> Outbox.cancel(session, id));
+        } catch (SQLException e) {
+            database.runtime().setRollbackOnly();
+            throw cancelFailure(id, e);
+        }
+    }
+
+    /** Like {@link #cancel}, in the subscriber's transaction, which may be reactive. */
+    public Uni<Boolean> cancelReactive(String id) {
+        return Uni.createFrom().deferred(() -> {
+            Transaction transaction = reactiveTransaction();
+            return transaction == null
+                    ? Uni.createFrom().item(() -> cancel(id))
+                    : Uni.createFrom()
+                            .completionStage(Outbox.cancel(transaction, id))
+                            .onFailure()
+                            .invoke(transaction::setRollbackOnly)
+                            .onFailure()
+                            .transform(failure -> cancelFailure(id, SqlFailures.of(failure)));
+        });
+    }
+
+    private IllegalStateException cancelFailure(String id, Throwable cause) {
+        return new IllegalStateException(
+                "Channel " + name + " failed to cancel the scheduled record " + id + ": " + cause.getMessage(), cause);
     }
 
     /** Nacks every message, because a stream delivers it outside the sender's transaction. */

@@ -30,6 +30,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.eclipse.microprofile.reactive.messaging.Message;
 import org.jspecify.annotations.Nullable;
 
@@ -58,6 +59,7 @@ public final class OutgoingChannel {
     private final ClientMeters meters;
     private final ChannelContext context;
     private final Duration closeTimeout;
+    private final Duration deliveryTimeout;
     private final SenderProcessor sender;
     private final ChannelHealth health;
 
@@ -74,7 +76,7 @@ public final class OutgoingChannel {
         worker = new SerdeWorker(name);
         closeTimeout = Duration.ofMillis(config.getCloseTimeout());
         client = ClientConfigMapper.createClient(vertx, config, attributes, beans);
-        Duration deliveryTimeout = Duration.ofMillis(config.getDeliveryTimeoutMs());
+        deliveryTimeout = Duration.ofMillis(config.getDeliveryTimeoutMs());
         CustomPartitioning partitioning = config.getPartitionerClass()
                 .filter(type -> !type.isBlank())
                 .map(type -> new CustomPartitioning(
@@ -142,6 +144,23 @@ public final class OutgoingChannel {
             OutgoingMessageMetadata.setResultOnMessage(message, sent);
             return ack(message);
         });
+    }
+
+    /** Writes a cancellation to the scheduling topic. A record without a key may be in any partition, so each of them then gets one. */
+    public Uni<Void> sendCancellation(@Nullable Object key, String id) {
+        String topic = encoder.topic();
+        if (key != null) {
+            return worker.<SentRecord>run(
+                            () -> producer.send(Intake.cancellation(topic, null, encoder.encodeKey(key), id)))
+                    .replaceWithVoid();
+        }
+        return client.partitionLeaders(Intake.of(topic), deliveryTimeout)
+                .chain(leaders -> Uni.join()
+                        .all(IntStream.range(0, leaders.size())
+                                .mapToObj(partition -> producer.send(Intake.cancellation(topic, partition, null, id)))
+                                .toList())
+                        .andFailFast())
+                .replaceWithVoid();
     }
 
     private Uni<Void> ack(Message<?> message) {

@@ -145,6 +145,17 @@ final class RecordEncoder {
                 : encodePayload(message, payload, overrides);
     }
 
+    /** The topic of the records that name none. */
+    String topic() {
+        return topic;
+    }
+
+    /** Called by the same thread as {@link #encode}. */
+    byte @Nullable [] encodeKey(Object key) {
+        worker.checkOpen();
+        return keys.encode(topic, new ArrayList<>(), key);
+    }
+
     private OutgoingRecord encode(ProducerRecord<?, ?> whole, @Nullable OutgoingKafkaRecordMetadata<?> overrides) {
         List<RecordHeader> headers = new ArrayList<>(whole.headers());
         if (overrides != null) {

@@ -14,7 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/** Calls {@code rowlock.produce}, {@code rowlock.produce_many} and {@code rowlock.schedule}. */
+/** Calls {@code rowlock.produce}, {@code rowlock.produce_many}, {@code rowlock.schedule} and {@code rowlock.cancel}. */
 public final class Outbox {
 
     private static final String PRODUCE =
@@ -77,6 +77,11 @@ public final class Outbox {
                 record.partition(),
                 delivery.getId(),
                 due);
+    }
+
+    /** Returns whether the record was still pending. */
+    public static CompletionStage<Boolean> cancel(SqlSession session, String id) {
+        return session.test("SELECT rowlock.cancel(?::text)", id);
     }
 
     /** @param records of one topic, without timestamps */
