@@ -232,7 +232,7 @@ public final class InboxChannel implements Inbound {
                 .<Optional<Message<?>>>map(decoded -> {
                     BiFunction<InboxClaim, List<Object>, Message<?>> messages = (each, metadata) -> {
                         IncomingRecord record = Objects.requireNonNull(records.get(each));
-                        return message(record, decoded.apply(record), metadata, processed);
+                        return message(each, record, decoded.apply(record), metadata, processed);
                     };
                     if (groupLimit == null) {
                         return Optional.of(messages.apply(claim, List.of(claim)));
@@ -244,18 +244,26 @@ public final class InboxChannel implements Inbound {
                 })
                 .onFailure()
                 .recoverWithItem(unreadable -> {
+                    if (!(unreadable instanceof SkippedRecordException)) {
+                        factory.traceUnreadable(claim.incoming(), unreadable);
+                    }
                     processed.completeExceptionally(unreadable);
                     return Optional.empty();
                 });
     }
 
     private Message<?> message(
-            IncomingRecord record, Decoded decoded, List<Object> metadata, CompletableFuture<Void> processed) {
+            InboxClaim claim,
+            IncomingRecord record,
+            Decoded decoded,
+            List<Object> metadata,
+            CompletableFuture<Void> processed) {
         return factory.message(
                 record,
                 decoded,
                 null,
                 metadata,
+                claim::hiddenFailure,
                 any -> {
                     processed.complete(null);
                     return CompletableFuture.completedFuture(null);

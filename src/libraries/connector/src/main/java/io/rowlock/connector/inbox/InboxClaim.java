@@ -70,6 +70,12 @@ final class InboxClaim implements ClaimAttempt {
         return nacked == null ? Objects.requireNonNullElseGet(failure, () -> Rollbacks.marked(null)) : nacked;
     }
 
+    /** Returns why an acknowledged record is not processed, or null. */
+    @Nullable
+    Throwable hiddenFailure() {
+        return isDone ? null : reason(problem);
+    }
+
     @Override
     public RecordGroup.Claims followers() {
         List<InboxRecord> joined = new ArrayList<>();

@@ -1,6 +1,7 @@
 package io.rowlock.connector.incoming;
 
 import io.rowlock.connector.incoming.ChannelSource.LazyMessage;
+import io.rowlock.connector.observability.ProcessingSpan;
 import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
 import io.smallrye.mutiny.operators.multi.processors.UnicastProcessor;
@@ -93,6 +94,7 @@ final class BatchSplitter {
                     if (isDecided.getAndSet(true)) {
                         return outcome.minimalCompletionStage();
                     }
+                    ProcessingSpan.end(batch, failure);
                     CompletionStage<Void> effect = failure != null && split(records, failure)
                             ? CompletableFuture.completedStage(null)
                             : whole.get();

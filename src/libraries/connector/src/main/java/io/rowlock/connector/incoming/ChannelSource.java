@@ -326,6 +326,7 @@ final class ChannelSource {
         } catch (RuntimeException | Error e) {
             // Deserialization or the commit handler's metadata failed. The next record waits for the failure strategy,
             // so that a topic full of bad records cannot fill the producer's buffer with dead letters.
+            shared.factory().traceUnreadable(admitted.record, e);
             return withoutMessage(outcomes.fail(admitted, e, Metadata.empty()));
         }
     }
@@ -344,6 +345,7 @@ final class ChannelSource {
                         ready.decoder().apply(admitted.record),
                         admitted.lease,
                         metadata,
+                        () -> outcomes.hiddenFailure(admitted),
                         any -> settlement.ack(),
                         settlement::nack);
     }

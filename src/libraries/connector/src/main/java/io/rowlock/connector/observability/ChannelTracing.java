@@ -96,17 +96,25 @@ public final class ChannelTracing {
         span.end();
     }
 
-    /**
-     * Records the receive span. Returns metadata that continues the trace in the application, or null without tracing.
-     */
-    public @Nullable TracingMetadata traceReceive(IncomingRecord record, String group) {
+    /** Starts the span in which the application processes a record. Returns null without tracing. */
+    public @Nullable ProcessingSpan startReceive(IncomingRecord record, String group) {
         Context parent = propagator.extract(Context.root(), record.headers(), HEADERS);
         Span span = span(record.topic(), "receive", SpanKind.CONSUMER, parent)
                 .setAttribute("messaging.destination.partition.id", Integer.toString(record.partition()))
                 .setAttribute("messaging.kafka.offset", record.offset())
                 .setAttribute("messaging.consumer.group.name", group)
                 .startSpan();
-        span.end();
-        return span.getSpanContext().isValid() ? TracingMetadata.with(parent.with(span), parent) : null;
+        return span.getSpanContext().isValid()
+                ? new ProcessingSpan(TracingMetadata.with(parent.with(span), parent), List.of())
+                : null;
+    }
+
+    /** Starts the span of a batch. Its records are in different traces, so it starts its own, and links to theirs. */
+    public ProcessingSpan startBatch(String topic, String group, List<ProcessingSpan> records) {
+        SpanBuilder span = span(topic, "process", SpanKind.CONSUMER, Context.root())
+                .setAttribute("messaging.batch.message_count", records.size())
+                .setAttribute("messaging.consumer.group.name", group);
+        records.forEach(record -> span.addLink(record.span().getSpanContext()));
+        return new ProcessingSpan(TracingMetadata.with(Context.root().with(span.startSpan()), Context.root()), records);
     }
 }

@@ -164,12 +164,19 @@ public final class QueueChannel implements Inbound {
         try {
             return Uni.createFrom()
                     .item(factory.message(
-                            record, decoded.apply(record), null, List.of(message.choice), message::ack, message::nack));
+                            record,
+                            decoded.apply(record),
+                            null,
+                            List.of(message.choice),
+                            () -> null,
+                            message::ack,
+                            message::nack));
         } catch (SkippedRecordException e) {
             return Uni.createFrom()
                     .completionStage(message.skip())
                     .replaceWith(Uni.createFrom().nullItem());
         } catch (RuntimeException | Error e) {
+            factory.traceUnreadable(record, e);
             // A failure strategy that fails has stopped the channel.
             return Uni.createFrom()
                     .completionStage(message.unreadable(e, null))

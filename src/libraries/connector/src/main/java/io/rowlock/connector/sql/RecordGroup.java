@@ -1,5 +1,6 @@
 package io.rowlock.connector.sql;
 
+import io.rowlock.connector.observability.ProcessingSpan;
 import io.rowlock.positions.GroupLimit;
 import io.rowlock.positions.SqlSession;
 import java.util.concurrent.CompletionStage;
@@ -81,8 +82,7 @@ public final class RecordGroup {
             for (; message != null; message = next(claims, beginNanos)) {
                 joined.incrementAndGet();
                 stepBeginNanos = limit.nanos();
-                work.run(message);
-                detachEntities(runtime);
+                runTraced(message, work, runtime);
             }
             hasRunAll = true;
             buffer.flush();
@@ -94,6 +94,18 @@ public final class RecordGroup {
                 isCommitted = true;
             }
         });
+    }
+
+    /** The channel settles a record that has joined without the ack or nack of its message, which would end its span. */
+    private static void runTraced(Message<?> message, Work work, SqlRuntime runtime) throws Exception {
+        try {
+            work.run(message);
+            detachEntities(runtime);
+        } catch (Exception | Error e) {
+            ProcessingSpan.end(message, e);
+            throw e;
+        }
+        ProcessingSpan.end(message, null);
     }
 
     private @Nullable Message<?> next(Claims claims, long beginNanos) {
