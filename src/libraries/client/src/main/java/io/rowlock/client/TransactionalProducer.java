@@ -6,6 +6,7 @@ import io.smallrye.mutiny.Uni;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes records and consumer offsets in transactions, one transaction at a time. Thread-safe and non-blocking. Results
@@ -62,7 +63,7 @@ public final class TransactionalProducer {
      * @return the item of {@code work} after the commit. Fails like {@link #begin} and {@link Transaction#commit}, or with the
      *     failure of {@code work}. A {@link ProducerFencedException} takes precedence
      */
-    public <R> Uni<R> withTransaction(Function<Transaction, Uni<R>> work) {
+    public <R extends @Nullable Object> Uni<R> withTransaction(Function<Transaction, Uni<R>> work) {
         return begin().chain(transaction -> Uni.createFrom()
                 .<R>deferred(() -> work.apply(transaction))
                 .onCancellation()

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Treat a state as immutable: {@link #transform} must return a new one. Messages must be processed one at a time,
  * which is the default.
  */
-public final class CheckpointMetadata<S> {
+public final class CheckpointMetadata<S extends @Nullable Object> {
 
     private final CheckpointEntry<S> entry;
 
@@ -29,7 +29,7 @@ public final class CheckpointMetadata<S> {
      * @throws IllegalArgumentException if the message's channel uses another commit strategy
      */
     @SuppressWarnings("unchecked")
-    public static <S> CheckpointMetadata<S> fromMessage(Message<?> message) {
+    public static <S extends @Nullable Object> CheckpointMetadata<S> fromMessage(Message<?> message) {
         return message.getMetadata(CheckpointMetadata.class)
                 .orElseThrow(() -> new IllegalArgumentException(
                         "the message has no CheckpointMetadata. Set commit-strategy=checkpoint on its channel"));

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param value null for a tombstone
  * @param headers in the order in which they were sent
  */
-public record ConsumerRecord<K, V>(
+public record ConsumerRecord<K extends @Nullable Object, V extends @Nullable Object>(
         String topic,
         int partition,
         long offset,

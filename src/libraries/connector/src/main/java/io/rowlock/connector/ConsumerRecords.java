@@ -5,12 +5,14 @@ import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The records of one message on a channel with {@code batch=true}. The records of each partition are in offset order.
  * Immutable.
  */
-public final class ConsumerRecords<K, V> implements Iterable<ConsumerRecord<K, V>> {
+public final class ConsumerRecords<K extends @Nullable Object, V extends @Nullable Object>
+        implements Iterable<ConsumerRecord<K, V>> {
 
     private final List<ConsumerRecord<K, V>> records;
 

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * <p>It runs on the channel's serde thread if the channel has a custom deserializer, and otherwise on an event loop.
  */
 @FunctionalInterface
-public interface DeserializationFailureHandler<T> {
+public interface DeserializationFailureHandler<T extends @Nullable Object> {
 
     /**
      * Returns the key or payload to deliver instead, which may be null. If this method throws, the record fails.

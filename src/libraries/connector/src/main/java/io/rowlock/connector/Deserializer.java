@@ -1,13 +1,14 @@
 package io.rowlock.connector;
 
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Converts bytes to the keys or payloads of a channel. Set {@code key.deserializer} or {@code value.deserializer} to
  * the class, which needs a public constructor without arguments. Implementations of Kafka's {@code Deserializer} work
  * too. A deserializer that implements {@link AutoCloseable} is closed with its channel.
  */
-public interface Deserializer<T> {
+public interface Deserializer<T extends @Nullable Object> {
 
     /** Called once, before any other method, with all attributes of the channel. */
     default void configure(Map<String, String> attributes, boolean isKey) {}

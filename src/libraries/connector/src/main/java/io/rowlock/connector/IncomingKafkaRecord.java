@@ -18,7 +18,8 @@ import org.eclipse.microprofile.reactive.messaging.Metadata;
 import org.jspecify.annotations.Nullable;
 
 /** The message that an incoming channel emits for one record. Thread-safe. */
-public final class IncomingKafkaRecord<K, T> implements ContextAwareMessage<T>, MetadataInjectableMessage<T> {
+public final class IncomingKafkaRecord<K extends @Nullable Object, T extends @Nullable Object>
+        implements ContextAwareMessage<T>, MetadataInjectableMessage<T> {
 
     static {
         ApiAccess.register(new Access());

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Metadata of an incoming message: the topic, partition, offset, key, timestamp and headers of its record. Immutable.
  */
-public final class IncomingKafkaRecordMetadata<K, T> {
+public final class IncomingKafkaRecordMetadata<K extends @Nullable Object, T extends @Nullable Object> {
 
     private final IncomingRecord source;
     private final String channel;

@@ -6,6 +6,7 @@ import io.smallrye.mutiny.Uni;
 import io.smallrye.reactive.messaging.EmitterType;
 import java.util.Set;
 import org.eclipse.microprofile.reactive.messaging.Message;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Sends requests to one topic and receives their replies from another. Inject it with {@code @Channel}, like an
@@ -17,7 +18,7 @@ import org.eclipse.microprofile.reactive.messaging.Message;
  * @param <Q> the payload type of requests
  * @param <A> the payload type of replies, which also selects how they are deserialized
  */
-public interface KafkaRequestReply<Q, A> extends EmitterType {
+public interface KafkaRequestReply<Q extends @Nullable Object, A extends @Nullable Object> extends EmitterType {
 
     /**
      * Sends a request, and completes with the first reply. A caller on a Vert.x event loop receives the reply on that

@@ -4,6 +4,7 @@ import io.smallrye.mutiny.Uni;
 import io.smallrye.reactive.messaging.EmitterType;
 import java.util.function.Function;
 import org.eclipse.microprofile.reactive.messaging.Message;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes messages in transactions, one transaction at a time. Inject it with {@code @Channel}, like an emitter, for a channel that has
@@ -13,7 +14,7 @@ import org.eclipse.microprofile.reactive.messaging.Message;
  *
  * @param <T> the payload type
  */
-public interface KafkaTransactions<T> extends EmitterType {
+public interface KafkaTransactions<T extends @Nullable Object> extends EmitterType {
 
     /**
      * Runs {@code work} in a transaction, and commits when its {@link Uni} has emitted an item and all messages are written. Aborts
@@ -22,7 +23,7 @@ public interface KafkaTransactions<T> extends EmitterType {
      * @return the item of {@code work}. Fails with the reason for the abort, or like {@link io.rowlock.client.Transaction#commit}
      * @throws IllegalStateException if a transaction is in progress
      */
-    <R> Uni<R> withTransaction(Function<TransactionalEmitter<T>, Uni<R>> work);
+    <R extends @Nullable Object> Uni<R> withTransaction(Function<TransactionalEmitter<T>, Uni<R>> work);
 
     /**
      * Like {@link #withTransaction(Function)}, and commits the offsets of a consumed message or batch in the same transaction.
@@ -34,7 +35,8 @@ public interface KafkaTransactions<T> extends EmitterType {
      * @throws IllegalStateException if a transaction is in progress, or if the incoming channel's attributes rule out exactly-once
      *     processing. The incoming channel then stops, because it would skip the message
      */
-    <R> Uni<R> withTransaction(Message<?> message, Function<TransactionalEmitter<T>, Uni<R>> work);
+    <R extends @Nullable Object> Uni<R> withTransaction(
+            Message<?> message, Function<TransactionalEmitter<T>, Uni<R>> work);
 
     /**
      * Like {@link #withTransaction(Message, Function)}, then acks the message after a commit and nacks it after a failure. A message

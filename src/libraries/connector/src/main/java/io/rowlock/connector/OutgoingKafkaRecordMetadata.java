@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * Metadata that sets the topic, key, partition, timestamp or headers of an outgoing message's record. It overrides the
  * channel's attributes. Immutable.
  */
-public final class OutgoingKafkaRecordMetadata<K> {
+public final class OutgoingKafkaRecordMetadata<K extends @Nullable Object> {
 
     private final @Nullable String topic;
     private final @Nullable K key;
@@ -27,12 +27,12 @@ public final class OutgoingKafkaRecordMetadata<K> {
         headers = List.copyOf(from.headers);
     }
 
-    public static <K> Builder<K> builder() {
+    public static <K extends @Nullable Object> Builder<K> builder() {
         return new Builder<>();
     }
 
     /** Returns a builder with all values of {@code other}. */
-    public static <K> Builder<K> from(OutgoingKafkaRecordMetadata<K> other) {
+    public static <K extends @Nullable Object> Builder<K> from(OutgoingKafkaRecordMetadata<K> other) {
         Builder<K> builder = new Builder<>();
         builder.topic = other.topic;
         builder.key = other.key;
@@ -66,7 +66,7 @@ public final class OutgoingKafkaRecordMetadata<K> {
     }
 
     /** Builds an {@link OutgoingKafkaRecordMetadata}. Not thread-safe. */
-    public static final class Builder<K> {
+    public static final class Builder<K extends @Nullable Object> {
 
         private @Nullable String topic;
         private @Nullable K key;

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param key null for a record without a key
  * @param value null for a tombstone
  */
-public record ProducerRecord<K, V>(
+public record ProducerRecord<K extends @Nullable Object, V extends @Nullable Object>(
         String topic,
         @Nullable Integer partition,
         @Nullable Long timestamp,

@@ -9,17 +9,19 @@ import org.jspecify.annotations.Nullable;
  * @param value null for a tombstone
  */
 @SuppressWarnings("JavaLangClash") // SmallRye's connector uses this name.
-public record Record<K, V>(@Nullable K key, @Nullable V value) {
+public record Record<K extends @Nullable Object, V extends @Nullable Object>(
+        @Nullable K key, @Nullable V value) {
 
-    public static <K, V> Record<K, V> of(@Nullable K key, @Nullable V value) {
+    public static <K extends @Nullable Object, V extends @Nullable Object> Record<K, V> of(
+            @Nullable K key, @Nullable V value) {
         return new Record<>(key, value);
     }
 
-    public <T> Record<T, V> withKey(@Nullable T other) {
+    public <T extends @Nullable Object> Record<T, V> withKey(@Nullable T other) {
         return new Record<>(other, value);
     }
 
-    public <T> Record<K, T> withValue(@Nullable T other) {
+    public <T extends @Nullable Object> Record<K, T> withValue(@Nullable T other) {
         return new Record<>(key, other);
     }
 }

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * {@code @Identifier}. Each channel calls it from one thread at a time.
  */
 @FunctionalInterface
-public interface SerializationFailureHandler<T> {
+public interface SerializationFailureHandler<T extends @Nullable Object> {
 
     /**
      * Returns the bytes to write instead, or null for no key or a tombstone. If this method throws, the message is

@@ -1,13 +1,14 @@
 package io.rowlock.connector;
 
 import org.eclipse.microprofile.reactive.messaging.Message;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Sends the messages of one transaction of {@link KafkaTransactions}. Thread-safe and non-blocking.
  *
  * @param <T> the payload type
  */
-public interface TransactionalEmitter<T> {
+public interface TransactionalEmitter<T extends @Nullable Object> {
 
     /**
      * Sends a message. It is acked when its record is written, which is before the commit. A failed write aborts the transaction.

@@ -9,9 +9,10 @@ import io.rowlock.quarkus.runtime.WireFormat;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.Type;
+import org.jspecify.annotations.Nullable;
 
 /** Reads JSON with Jackson, and selects the subclass of a sealed type as a channel does. The extension uses a subclass for all incoming channels of its type. */
-public class ObjectMapperDeserializer<T> implements Deserializer<T> {
+public class ObjectMapperDeserializer<T extends @Nullable Object> implements Deserializer<T> {
 
     private final Type type;
     private final SealedJson json;

@@ -8,9 +8,10 @@ import io.rowlock.quarkus.runtime.WireFormat;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Writes JSON with Jackson, and adds the types of sealed classes to a payload as a channel does. The extension uses a subclass for all outgoing channels of its type. */
-public class ObjectMapperSerializer<T> implements Serializer<T> {
+public class ObjectMapperSerializer<T extends @Nullable Object> implements Serializer<T> {
 
     private final ObjectMapper mapper;
     private final SealedJson payloads;

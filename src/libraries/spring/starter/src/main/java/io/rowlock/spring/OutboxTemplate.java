@@ -30,7 +30,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  * Writes records in the current database transaction, at once or for a due time. A record reaches its topic once if the transaction
  * commits, and never otherwise. Thread-safe.
  */
-public final class OutboxTemplate<K, V> {
+public final class OutboxTemplate<K extends @Nullable Object, V extends @Nullable Object> {
 
     private static final String PRODUCE = "SELECT rowlock.produce(?::text, ?::bytea, ?::bytea, ?::jsonb, ?::integer)";
 
