@@ -4,7 +4,9 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.json.bind.annotation.JsonbProperty;
 import jakarta.json.bind.annotation.JsonbTransient;
 import java.util.Date;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.eclipse.microprofile.reactive.messaging.Incoming;
 import org.eclipse.microprofile.reactive.messaging.Outgoing;
 
@@ -26,6 +28,21 @@ public class Items {
         public Optional<String> getNote() {
             return Optional.of("fragile");
         }
+    }
+
+    /** Has no annotations, so it suits both libraries. */
+    public sealed interface Event {
+        record Packed(int boxes) implements Event {}
+
+        record Shipped(int box) implements Event {}
+    }
+
+    @Incoming("events")
+    @Outgoing("shipments")
+    public List<Event> ship(Event event) {
+        return IntStream.range(0, ((Event.Packed) event).boxes())
+                .<Event>mapToObj(Event.Shipped::new)
+                .toList();
     }
 
     @Incoming("items")

@@ -74,6 +74,8 @@ class JakartaFeaturesTest {
                                     "jsonb-copies",
                                     "stocks",
                                     "stock-copies",
+                                    "events",
+                                    "shipments",
                                     "news")
                             .map(name -> new NewTopic(name, 1, (short) 1))
                             .toList())
@@ -103,6 +105,7 @@ class JakartaFeaturesTest {
                 .contains("\"units\":0", "2026-01-31T10:00:00", "\"note\":\"fragile\"");
         assertThat(server.toString()).contains("Channel items uses Jackson, which ignores @JsonbProperty");
         assertIsJsonb(copy("jsonb-items", ITEM, "jsonb-copies"));
+        anEventHasSeveralResults();
         subscribersComeAndGo(webPort);
         exportsTelemetry();
         stopsWithoutAWarning();
@@ -117,6 +120,7 @@ class JakartaFeaturesTest {
                         .wildFly());
 
         copy("items", ITEM, "item-copies");
+        anEventHasSeveralResults();
         redeploymentsLeaveNothingBehind();
         // An idle request thread of WildFly keeps the deployment that it has served last.
         subscribersComeAndGo(webPort);
@@ -129,6 +133,7 @@ class JakartaFeaturesTest {
         server = RunningCommand.start(servers(0, features("")).liberty());
 
         assertIsJsonb(copy("items", ITEM, "item-copies"));
+        anEventHasSeveralResults();
         subscribersComeAndGo(healthPort);
         exportsTelemetry();
         stopsWithoutAWarning();
@@ -143,9 +148,11 @@ class JakartaFeaturesTest {
         return new War(
                 FEATURES,
                 (library.isEmpty() ? "" : "mp.messaging.connector.rowlock.json-library=" + library + "\n") + common()
-                        + incoming("items", "jsonb-items", "news") + outgoing("item-copies", "jsonb-copies") + """
+                        + incoming("items", "jsonb-items", "events", "news")
+                        + outgoing("item-copies", "jsonb-copies", "shipments") + """
             mp.messaging.incoming.jsonb-items.json-library=jsonb
             mp.messaging.outgoing.jsonb-copies.json-library=jsonb
+            mp.messaging.incoming.events.unknown-types=skip
             mp.messaging.incoming.news.broadcast=true
             """);
     }
@@ -180,6 +187,17 @@ class JakartaFeaturesTest {
         assertThat(item)
                 .contains("\"unit_count\":7", "2026-01-31T10:00:00", "\"note\":\"fragile\"")
                 .doesNotContain("secret");
+    }
+
+    private void anEventHasSeveralResults() {
+        send("events", "{\"type\":\"Lost\"}");
+        send("events", "{\"type\":\"Packed\",\"boxes\":0}");
+        send("events", "{\"type\":\"Packed\",\"boxes\":2}");
+
+        await("both shipments", () -> records("shipments").size() >= 2);
+        assertThat(records("shipments"))
+                .extracting(record -> new String(record.value(), UTF_8))
+                .containsExactly("{\"type\":\"Shipped\",\"box\":0}", "{\"type\":\"Shipped\",\"box\":1}");
     }
 
     private void subscribersComeAndGo(int port) throws Exception {
