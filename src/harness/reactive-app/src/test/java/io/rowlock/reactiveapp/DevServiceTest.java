@@ -9,6 +9,7 @@ import io.quarkus.hibernate.reactive.panache.common.WithTransaction;
 import io.quarkus.test.junit.QuarkusTest;
 import io.rowlock.connector.ConsumerRecord;
 import io.rowlock.connector.ScheduledDelivery;
+import io.rowlock.connector.ScheduledRecords;
 import io.rowlock.connector.sql.ReactiveDatabase;
 import io.rowlock.quarkus.test.RowlockCompanion;
 import io.rowlock.reactiveapp.Handlers.Note;
@@ -23,6 +24,7 @@ import jakarta.inject.Inject;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.reactive.messaging.Channel;
 import org.eclipse.microprofile.reactive.messaging.Message;
@@ -55,6 +57,9 @@ class DevServiceTest {
     Pool pool;
 
     @Inject
+    ScheduledRecords scheduled;
+
+    @Inject
     Counter.Increments increments;
 
     @Test
@@ -85,6 +90,15 @@ class DevServiceTest {
     }
 
     @Test
+    void eachElementOfAResultIsARecord() {
+        Stream.of(2, 0, 1).forEach(from -> companion.send("countdowns", "ada", from));
+
+        assertThat(companion.within(Wait.TIMEOUT).awaitRecords("steps", 3, Integer.class))
+                .extracting(record -> record.key() + ": " + record.value())
+                .containsExactly("from 2: 2", "from 2: 1", "from 1: 1");
+    }
+
+    @Test
     void anEmitterWritesOnlyInATransactionThatCommits() throws Throwable {
         assertThatThrownBy(() -> subscribeAndAwait(() -> Panache.withSession(() -> send("outside"))))
                 .hasMessageContaining("not in a transaction");
@@ -98,6 +112,21 @@ class DevServiceTest {
         assertThat(companion.awaitRecords("notes", 3, Note.class))
                 .extracting(record -> Objects.requireNonNull(record.value()).text())
                 .containsExactly("managed", "stateless", "scheduled");
+    }
+
+    @Test
+    void aCancellationJoinsTheTransaction() throws Throwable {
+        subscribeAndAwait(() -> Panache.withTransaction(() -> notes.sendMessage(Message.of(new Note("never"))
+                .addMetadata(
+                        ScheduledDelivery.at(Instant.now().plusSeconds(3_600)).withId("note")))));
+        Supplier<Uni<Boolean>> cancel = () -> scheduled.cancelReactive("notes", "note");
+
+        assertThatThrownBy(() -> subscribeAndAwait(cancel)).hasMessageContaining("not in a transaction");
+        Boolean undone = subscribeAndAwait(() ->
+                sessions.withTransaction((session, transaction) -> cancel.get().invoke(transaction::markForRollback)));
+        assertThat(undone).isTrue();
+        assertThat(subscribeAndAwait(() -> Panache.withTransaction(cancel))).isTrue();
+        assertThat(subscribeAndAwait(() -> Panache.withTransaction(cancel))).isFalse();
     }
 
     @Test

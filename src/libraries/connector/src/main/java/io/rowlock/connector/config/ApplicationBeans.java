@@ -75,6 +75,8 @@ public class ApplicationBeans {
     @Inject
     BeanManager manager;
 
+    private @Nullable ChannelSignatures signatures;
+
     public ChannelSupervisor supervisor() {
         return supervisors.isResolvable() ? supervisors.get() : ChannelSupervisor.NONE;
     }
@@ -90,8 +92,11 @@ public class ApplicationBeans {
                 type -> manager.createInstance().select(type).stream().findFirst());
     }
 
-    public ChannelSignatures signatures() {
-        return new ChannelSignatures(manager);
+    public synchronized ChannelSignatures signatures() {
+        if (signatures == null) {
+            signatures = new ChannelSignatures(manager);
+        }
+        return signatures;
     }
 
     /** @throws IllegalArgumentException if an attribute is invalid */
