@@ -1247,13 +1247,15 @@ paths:
     post:
       operationId: redrive
       tags: [Records]
-      summary: Send dead letters back to their source topics
+      summary: Return dead letters to the consumers that have failed
       description: |
-        Copies key, value and headers to the source partition, without the dead-letter headers. The dead letters stay in their topic.
+        Copies key, value and headers to the topic `redrive.<group>.<source topic>`, which only the failed group reads.
+        If the group does not read it, the copy goes to the source topic, unless it would affect another consumer. The letter is then skipped.
+        The first call for a group waits up to 15 seconds for its consumers. The dead letters stay in their topic.
 
-        `all` stores its progress as the offsets of the group `rowlock-redrive.<topic>`, so a later call sends only newer dead letters.
-        A call works for about 5 seconds. While `complete` is false, repeat it with the response's `until`.
-        It stops at the first failure, and the next call continues there. The status is 409 while another `all` runs on any node.
+        Each letter is sent once, so a call can be repeated. The progress is stored as the offsets of the group `rowlock-redrive.<topic>`.
+        With `all`, a call works for about 5 seconds. While `complete` is false, repeat it with the response's `until`.
+        A call stops at the first failure. The status is 409 while another redrive of the topic runs on any node.
       requestBody:
         required: true
         content:
@@ -2424,30 +2426,47 @@ components:
           type: array
           items: {$ref: '#/components/schemas/Record'}
     Redrive:
-      description: Either all, or partition and offset.
+      description: Either all, or letters, or partition and offset.
       type: object
       properties:
         all: {type: boolean}
         until:
-          description: With all, the end offsets from an earlier response. Default is the current end offsets.
+          description: With all, the value from an earlier response. Default is the current end offsets.
           type: [string, 'null']
           maxLength: 1048576
+        letters:
+          description: At most 1,000.
+          type: array
+          items: {$ref: '#/components/schemas/SelectedLetter'}
+          minItems: 1
+          maxItems: 1000
         partition:
           type: [integer, 'null']
           minimum: 0
         offset:
           type: [string, integer, 'null']
           minimum: 0
+        group:
+          description: Leaves out the letters of other groups.
+          type: [string, 'null']
+          minLength: 1
+          maxLength: 32767
+        everyGroup: {description: 'Copies the letters to their source topics, where every consumer receives them.', type: boolean}
     RedriveResult:
       type: object
-      required: [redriven, skipped, skippedRecords, complete, until]
+      required: [redriven, alreadySent, skipped, skippedRecords, targets, complete, until]
       properties:
         redriven: {type: integer}
-        skipped: {type: integer}
+        alreadySent: {description: The selected letters that an earlier redrive has sent., type: integer}
+        skipped: {description: The letters that stay unsent., type: integer}
         skippedRecords:
           description: The first 100.
           type: array
           items: {$ref: '#/components/schemas/SkippedRecord'}
+        targets:
+          description: The topics that have received copies.
+          type: array
+          items: {type: string}
         complete: {type: boolean}
         until:
           type: [string, 'null']
@@ -2516,6 +2535,14 @@ components:
         scannedBytes: {type: integer}
         matches: {type: integer}
         fraction: {description: 'The scanned part of the offsets, from 0 to 1.', type: number}
+    SelectedLetter:
+      type: object
+      required: [partition, offset]
+      properties:
+        partition: {type: integer, minimum: 0}
+        offset:
+          type: [string, integer]
+          minimum: 0
     Session:
       type: object
       required: [secured, authenticated, user, oidcLoginUrl]

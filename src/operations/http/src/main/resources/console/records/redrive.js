@@ -1,10 +1,11 @@
-// Dialogs that send dead letters back to their source topics.
+// Dialogs that return dead letters to the consumers that have failed.
 
 import { count, plural } from '../core/format.js'
 import { api, Problem, send } from '../core/http.js'
 import { path } from '../core/location.js'
 import { html, nothing, redraw } from '../core/render.js'
 import { closeDialogs, openDialog } from '../ui/dialog.js'
+import { checkbox } from '../ui/fields.js'
 import { notice } from '../ui/page.js'
 import { table } from '../ui/table.js'
 
@@ -17,6 +18,8 @@ const MAX_LISTED = 100
  */
 const redrive = (topic, selection) => send('POST', api(path`/topics/${topic}/redrive`), selection)
 
+const everyGroupChoice = () => checkbox('Copy to the source topic instead, where every consumer receives it', 'everyGroup', false)
+
 /**
  * @param {string} topic
  * @param {Api<'Record'>} record
@@ -26,23 +29,28 @@ export function redriveOne(topic, { partition, offset, deadLetter }) {
     title: 'Redrive this dead letter?',
     body: () => html`
       <p>
-        This copies offset ${offset} of partition ${partition} to the topic <strong>${deadLetter?.topic}</strong>,
-        where every group consumes it again. The dead letter stays in ${topic}.
-      </p>`,
+        This returns offset ${offset} of partition ${partition} to the consumer of <strong>${deadLetter?.topic}</strong>
+        that has failed. The dead letter stays in ${topic}.
+      </p>
+      ${everyGroupChoice()}`,
     action: {
       label: 'Redrive',
-      async run() {
-        const { skippedRecords } = await redrive(topic, { partition, offset })
+      async run(fields) {
+        const { skippedRecords, targets } = await redrive(topic, { partition, offset, everyGroup: Boolean(fields.everyGroup) })
         if (skippedRecords.length) throw new Error(skippedRecords[0].reason)
         closeDialogs()
-        return `Sent the record to ${deadLetter?.topic}.`
+        return targets.length ? `Sent the record to ${targets[0]}.` : 'An earlier redrive has sent this dead letter.'
       },
     },
   })
 }
 
-/** @param {string} topic */
-export function redriveAll(topic) {
+/**
+ * @param {string} topic
+ * @param {Api<'Record'>[]} [listed] the dead letters of a page or a search. Default is all
+ */
+export function redriveMany(topic, listed) {
+  const letters = listed?.map(({ partition, offset }) => ({ partition, offset }))
   let phase = 'ready'
   let redriven = 0
   let skipped = 0
@@ -59,14 +67,18 @@ export function redriveAll(topic) {
 
   /** @type {import('../ui/dialog.js').Action} */
   const action = {
-    label: 'Redrive all',
-    async run(_, scope) {
+    label: letters ? 'Redrive listed' : 'Redrive all',
+    async run(fields, scope) {
       /** @type {Api<'RedriveResult'> | undefined} */
       let result
       phase = 'running'
+      // Each run meets the unsent letters again.
+      skipped = 0
+      skippedRecords = []
       try {
         while (!result?.complete && !scope.signal.aborted) {
-          result = await redrive(topic, { all: true, until: result?.until ?? undefined })
+          const selection = letters ? { letters } : { all: true, until: result?.until ?? undefined }
+          result = await redrive(topic, { ...selection, everyGroup: Boolean(fields.everyGroup) })
           addCounts(result)
         }
       } catch (error) {
@@ -82,11 +94,11 @@ export function redriveAll(topic) {
   const progress = () => `Sent ${plural(redriven, 'dead letter')}${skipped ? `, and skipped ${count(skipped)}` : ''}.`
 
   openDialog({
-    title: `Redrive all dead letters of ${topic}?`,
-    action: () => (phase === 'done' ? undefined : action),
+    title: `Redrive ${letters ? plural(letters.length, 'listed dead letter') : 'all dead letters'} of ${topic}?`,
+    action: () => (phase === 'done' && !skipped ? undefined : action),
     body: () => html`
-      <p>This copies each dead letter to its source topic, where every group consumes it again. The dead letters stay in ${topic}.</p>
-      <p>It leaves out those that an earlier "Redrive all" has sent, but not those that were redriven one by one.</p>
+      <p>This returns each dead letter to the consumer that has failed, unless an earlier redrive has sent it. The dead letters stay in ${topic}.</p>
+      ${everyGroupChoice()}
       <div role="status">
         ${phase === 'running' ? html`<div class="row"><progress aria-label="Redrive"></progress>${progress()}</div>` : nothing}
         ${phase === 'done' || (phase === 'ready' && redriven) ? notice(skipped ? 'warning' : 'good', progress()) : nothing}

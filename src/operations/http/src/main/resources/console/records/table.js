@@ -8,7 +8,7 @@ import { badge, button, notice, rowButton } from '../ui/page.js'
 import { excerpt, preview } from './content.js'
 import { showRecord } from './details.js'
 import { findersOf, firstMatch } from './matches.js'
-import { redriveAll, redriveOne } from './redrive.js'
+import { redriveMany, redriveOne } from './redrive.js'
 
 /**
  * @param {string} topic
@@ -41,8 +41,9 @@ export function recordTable(topic, records) {
   return html`
     ${hasDeadLetters ? notice('info', html`
       <div class="row">
-        <span class="grow">This topic has dead letters. A redrive sends them back to their source topic.</span>
-        ${button('Redrive all', () => redriveAll(topic), { kind: 'small' })}
+        <span class="grow">This topic has dead letters. A redrive returns them to the consumers that have failed.</span>
+        ${button('Redrive listed', () => redriveMany(topic, records.filter(record => record.deadLetter)), { kind: 'small' })}
+        ${button('Redrive all', () => redriveMany(topic), { kind: 'small' })}
       </div>`) : nothing}
     <div class="table">
       <table aria-label="Records">

@@ -26,7 +26,7 @@ public final class InstallScript {
     private static final String PREREQUISITES = "functions/prerequisites";
     private static final String SHARED_COMMENTS = "comments/shared-views";
     private static final List<String> TABLES =
-            List.of("tables/tables-1", "tables/tables-2", "tables/tables-3", "tables/tables-4");
+            List.of("tables/tables-1", "tables/tables-2", "tables/tables-3", "tables/tables-4", "tables/tables-5");
 
     /** The cluster's database has these too. */
     private static final List<String> SHARED_FUNCTIONS = List.of(
@@ -44,6 +44,7 @@ public final class InstallScript {
             "inbox",
             "inbox-workers",
             "inbox-filling",
+            "rewind",
             "dropped");
 
     /** Replacing a view waits for each open transaction that has used it, such as that of pg_dump. A later part that changes one does so once. */

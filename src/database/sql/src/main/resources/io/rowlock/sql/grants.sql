@@ -11,7 +11,8 @@ DECLARE
         sink_park, sink_records, sink_store_rows, sql_revision, table_add_guard, table_add_index, table_begin, table_check_copy, table_check_owner,
         table_confirm, table_continue, table_end, table_execute, table_guard, table_is_guard, table_is_trusted, table_key_type, table_last_retry, table_lock,
         table_lock_as_owner, table_marks, table_open, table_park, table_problem, table_release_name, table_report_outdated, table_resolve,
-        table_schema_is_trusted, table_set_marks, table_statement, take, utf8_bytes}';
+        table_schema_is_trusted, table_set_marks, table_statement, take, utf8_bytes,
+        is_replaying, replay_admits_copy, replay_note_failure, replay_offsets, replay_poll, rewind}';
     -- The variants of these for other types call one that is SECURITY DEFINER.
     with_variants name[] := '{produce, produce_many, schedule}';
     -- These exist only in the cluster's database, and need rights on its tables.

@@ -88,7 +88,7 @@ final class BrokerFeatures {
         this.groups = new GroupAssembly(node, store, topics);
         this.transactions = new TransactionAssembly(node, store, groups);
         this.outbox = new OutboxAssembly(node, autoCreation);
-        this.consumers = new ConsumerAssembly(node, store.consumers());
+        this.consumers = new ConsumerAssembly(node, store.consumers(), store);
         this.demotions = new DemotionAssembly(node);
         this.gateway = new GatewayAssembly(node, security);
         this.doctor = new DoctorAssembly(node, inputs.lease(), inputs.metrics(), inputs.alerts(), telemetry.clients());

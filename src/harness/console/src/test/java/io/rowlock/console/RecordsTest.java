@@ -185,16 +185,25 @@ class RecordsTest extends OnOneNode {
         user.seesRow("order-1 Out of stock");
         user.press("Redrive partition 0, offset 1");
         user.confirm("Redrive", "Sent the record to orders.");
+        user.open(node, "/topics/refused/records?q=order-2");
+        user.seesRow("order-2 Out of stock");
+        user.press("Redrive listed");
+        user.sees("dialog h2", "Redrive 1 listed dead letter of refused?");
+        user.press("Redrive listed");
+        user.sees("dialog", "Sent 1 dead letter.");
+
+        user.open(node, "/topics/refused/records");
+        user.seesRow("order-1 Out of stock");
         user.press("Redrive all");
         user.sees("dialog h2", "Redrive all dead letters of refused?");
         user.press("Redrive all");
-        user.sees("dialog", "Sent 3 dead letters.");
+        user.sees("dialog", "Sent 1 dead letter.");
 
         user.open(node, "/topics/orders/records?start=oldest");
-        user.awaitRows(4);
+        user.awaitRows(3);
         assertThat(user.rows())
                 .map(row -> row.substring(row.indexOf("order-")))
-                .containsExactly("order-1", "order-0", "order-1", "order-2");
+                .containsExactly("order-1", "order-2", "order-0");
     }
 
     private static ProducerRecord<byte[], byte[]> deadLetter(int number) {

@@ -3,7 +3,9 @@ package io.rowlock.connector;
 import io.rowlock.client.IncomingRecord;
 import io.rowlock.client.RecordHeader;
 import io.rowlock.connector.serde.RecordDecoder;
+import io.rowlock.connector.support.HeaderText;
 import io.rowlock.connector.transaction.PartitionLeases.Lease;
+import io.rowlock.positions.Original;
 import io.rowlock.protocol.record.TimestampType;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -15,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 public final class IncomingKafkaRecordMetadata<K, T> {
 
     private final IncomingRecord source;
+    private final @Nullable Original original;
     private final String channel;
     private final RecordDecoder decoder;
     private final @Nullable Lease lease;
@@ -29,6 +32,7 @@ public final class IncomingKafkaRecordMetadata<K, T> {
             @Nullable K key,
             @Nullable T value) {
         this.source = source;
+        this.original = Original.ofRedriven(source.topic(), name -> HeaderText.first(source, name));
         this.channel = channel;
         this.decoder = decoder;
         this.lease = lease;
@@ -36,16 +40,17 @@ public final class IncomingKafkaRecordMetadata<K, T> {
         this.value = value;
     }
 
+    /** A redriven dead letter has the topic, the partition and the offset of its original. */
     public String getTopic() {
-        return source.topic();
+        return original == null ? source.topic() : original.topic();
     }
 
     public int getPartition() {
-        return source.partition();
+        return original == null ? source.partition() : original.partition();
     }
 
     public long getOffset() {
-        return source.offset();
+        return original == null ? source.offset() : original.offset();
     }
 
     /** Returns the key as {@code key.deserializer} read it, regardless of later conversions of the message. */

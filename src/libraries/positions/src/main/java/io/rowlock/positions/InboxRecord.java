@@ -103,4 +103,17 @@ public record InboxRecord(
     public CompletionStage<Boolean> release(SqlSession session) {
         return Inbox.readCommitted(session).thenCompose(none -> session.test("SELECT rowlock.inbox_release(?)", id));
     }
+
+    /** Returns null unless this is a redriven copy. */
+    public @Nullable Original original(Inbox inbox) {
+        return Original.ofRedriven(
+                inbox.topic(),
+                name -> headers.stream()
+                        .filter(header -> header.name().equals(name))
+                        .map(Header::value)
+                        .filter(Objects::nonNull)
+                        .map(value -> new String(value, StandardCharsets.UTF_8))
+                        .findFirst()
+                        .orElse(null));
+    }
 }

@@ -113,6 +113,13 @@ public final class StoredPositions<P, O> {
                 resets.put(partition, types.offset(offset));
             }
         });
+        // Version 0 is the start that a rewind gives a partition without a position. The group's offset there is from
+        // before the rewind.
+        versions.forEach((partition, version) -> {
+            if (version == 0) {
+                resets.put(partition, 0L);
+            }
+        });
         resets.forEach((partition, offset) -> starts.put(partition, types.tagged(offset, -1)));
         return SqlSession.forEach(resets.entrySet(), each -> reset(session, each.getKey(), each.getValue()))
                 .thenApply(done -> starts);

@@ -42,6 +42,11 @@ public final class CommandException extends RuntimeException {
         return new CommandException(Reason.FAILED, message, null);
     }
 
+    /** For an error that a retry does not fix, although Kafka may declare it retriable. */
+    public static CommandException failed(ErrorCode error, String message) {
+        return new CommandException(Reason.FAILED, error, message);
+    }
+
     public static CommandException usage(String message) {
         return new CommandException(Reason.USAGE, message, null);
     }

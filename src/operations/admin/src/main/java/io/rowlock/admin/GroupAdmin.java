@@ -9,6 +9,7 @@ import io.rowlock.protocol.ApiMessage;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.FindCoordinatorRequest;
 import io.rowlock.protocol.message.FindCoordinatorResponse;
+import io.rowlock.protocol.message.OffsetFetchRequest;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -128,11 +129,16 @@ public final class GroupAdmin {
                 "set the offsets of the group " + id);
     }
 
+    /** Returns the committed offsets with their metadata, once no transaction has pending ones. */
+    Map<TopicPartition, OffsetAndMetadata> stableOffsets() {
+        AdminRequest<Map<TopicPartition, OffsetAndMetadata>> request = AdminRequest.committedOffsets(id);
+        ((OffsetFetchRequest) request.message()).setRequireStable(true);
+        return call(request, "get the offsets of the group " + id);
+    }
+
     /** Commits offsets in the name of a member. */
-    void commit(String memberId, int epoch, Map<TopicPartition, Long> offsets) {
-        call(
-                AdminRequest.alterCommittedOffsets(id, memberId, epoch, commits(offsets)),
-                "set the offsets of the group " + id);
+    void commit(String memberId, int epoch, Map<TopicPartition, OffsetAndMetadata> offsets) {
+        call(AdminRequest.alterCommittedOffsets(id, memberId, epoch, offsets), "set the offsets of the group " + id);
     }
 
     private static Map<TopicPartition, OffsetAndMetadata> commits(Map<TopicPartition, Long> offsets) {

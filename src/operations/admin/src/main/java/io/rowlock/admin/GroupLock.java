@@ -1,9 +1,14 @@
 package io.rowlock.admin;
 
+import io.rowlock.client.OffsetAndMetadata;
 import io.rowlock.client.TopicPartition;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.ConsumerGroupHeartbeatRequest;
 import io.rowlock.protocol.message.ConsumerGroupHeartbeatResponse;
+import io.rowlock.protocol.message.TxnOffsetCommitRequest;
+import io.rowlock.protocol.message.TxnOffsetCommitRequest.TxnOffsetCommitRequestPartition;
+import io.rowlock.protocol.message.TxnOffsetCommitRequest.TxnOffsetCommitRequestTopic;
+import io.rowlock.protocol.message.TxnOffsetCommitResponse;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -46,16 +51,40 @@ public final class GroupLock implements AutoCloseable {
         epoch = usingDatabase(() -> heartbeat(epoch, "join the group " + groupId));
     }
 
-    public Map<TopicPartition, GroupAdmin.Progress> offsets() {
-        return usingDatabase(() -> group.offsets(GroupAdmin.CONSUMER));
+    public Map<TopicPartition, OffsetAndMetadata> offsets() {
+        return usingDatabase(group::stableOffsets);
     }
 
     /** Fails if the lock is lost. */
-    public void commit(Map<TopicPartition, Long> offsets) {
+    public void commit(Map<TopicPartition, OffsetAndMetadata> offsets) {
         usingDatabase(() -> {
             group.commit(memberId, epoch, offsets);
             return offsets;
         });
+    }
+
+    /** Adds offsets of one topic to the transaction of {@code request}. Fails if the lock is lost. */
+    public void commit(TxnOffsetCommitRequest request, UUID topicId, Map<TopicPartition, OffsetAndMetadata> offsets) {
+        request.setGroupId(groupId)
+                .setMemberId(memberId)
+                .setGenerationIdOrMemberEpoch(epoch)
+                .setTopics(List.of(new TxnOffsetCommitRequestTopic()
+                        .setName(offsets.keySet().iterator().next().topic())
+                        .setTopicId(topicId)
+                        .setPartitions(offsets.entrySet().stream()
+                                .map(each -> new TxnOffsetCommitRequestPartition()
+                                        .setPartitionIndex(each.getKey().partition())
+                                        .setCommittedOffset(each.getValue().offset())
+                                        .setCommittedMetadata(each.getValue().metadata()))
+                                .toList())));
+        usingDatabase(() -> group.call(request, TxnOffsetCommitResponse.class, response -> {
+            response.topics()
+                    .get(0)
+                    .partitions()
+                    .forEach(each ->
+                            AdminErrors.check(each.errorCode(), null, "set the offsets of the group " + groupId));
+            return response;
+        }));
     }
 
     /** A coordinator delays its response while PostgreSQL is down, so the failure itself names only the node. */

@@ -9,6 +9,7 @@ import io.rowlock.cli.link.LinkCommand;
 import io.rowlock.cli.profile.ProfileCommand;
 import io.rowlock.cli.records.ConsumeCommand;
 import io.rowlock.cli.records.ProduceCommand;
+import io.rowlock.cli.records.RedriveCommand;
 import io.rowlock.cli.schema.SchemaCommand;
 import io.rowlock.cli.security.AclCommand;
 import io.rowlock.cli.security.QuotaCommand;
@@ -29,6 +30,7 @@ public final class ClientCommands {
                 new TopicCommand(terminal),
                 new ProduceCommand(terminal),
                 new ConsumeCommand(terminal),
+                new RedriveCommand(terminal),
                 new GroupCommand(terminal),
                 new TransactionCommand(terminal),
                 new SchemaCommand(terminal),

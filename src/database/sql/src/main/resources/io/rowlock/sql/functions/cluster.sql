@@ -233,6 +233,49 @@ BEGIN
 END
 $$;
 
+-- These three serve rowlock.rewind. An application's database has its own versions.
+CREATE OR REPLACE FUNCTION rowlock.position_list(wanted_group text, wanted_topic text) RETURNS TABLE (partition integer, next_offset bigint)
+LANGUAGE sql STABLE SET search_path = pg_catalog, pg_temp AS $$
+    SELECT p.partition_index, p.committed_offset FROM rowlock.current_position AS p
+    WHERE p.group_id = $1 AND p.topic_id = (SELECT t.topic_id FROM rowlock.topic AS t WHERE t.name = $2)
+$$;
+
+CREATE OR REPLACE FUNCTION rowlock.position_lock(wanted_group text, wanted_topic text) RETURNS void
+LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp AS $$
+BEGIN
+    PERFORM FROM rowlock.consumer_position WHERE group_id = $1 AND topic_id = (SELECT t.topic_id FROM rowlock.topic AS t WHERE t.name = $2)
+    ORDER BY partition_index FOR NO KEY UPDATE;
+END
+$$;
+
+-- It gives every partition a position, which would make the commits of an at-least-once consumer fail. Until their first record, the
+-- libraries' consumers have only offsets with their tag.
+CREATE OR REPLACE FUNCTION rowlock.position_rewind(wanted_group text, wanted_topic text, send_again boolean, allow_partial boolean) RETURNS integer
+LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp AS $$
+DECLARE
+    wanted_id uuid := (SELECT topic_id FROM rowlock.topic WHERE name = $2);
+    rewound integer;
+BEGIN
+    IF NOT EXISTS (SELECT FROM rowlock.position_list($1, $2))
+        AND NOT EXISTS (SELECT FROM rowlock.committed_offset WHERE (group_id, topic_id, metadata) = ($1, wanted_id, 'rowlock-sql')) THEN
+        PERFORM rowlock.rewind_reject_group($1, $2);
+    END IF;
+    INSERT INTO rowlock.consumer_position AS p (group_id, topic_id, partition_index, next_offset, max_epoch, reset_version, ordinary_reset_at, updated_at)
+    SELECT $1, wanted_id, t.partition_index, rowlock.rewind_partition($1, $2, t.partition_index, greatest(g.committed_offset, 0), $3, $4),
+        t.leader_epoch, coalesce(r.version, 0), coalesce(o.reset_at, '-infinity'), clock_timestamp()
+    FROM rowlock.topic_partition AS t
+    LEFT JOIN rowlock.group_offset AS g ON (g.group_id, g.topic_id, g.partition_index) = ($1, wanted_id, t.partition_index)
+    LEFT JOIN rowlock.position_reset AS r ON (r.group_id, r.topic_id, r.partition_index) = ($1, wanted_id, t.partition_index)
+    LEFT JOIN rowlock.committed_offset AS o ON (o.group_id, o.topic_id, o.partition_index) = ($1, wanted_id, t.partition_index)
+    WHERE t.topic_id = wanted_id
+    ON CONFLICT ON CONSTRAINT consumer_position_pkey DO UPDATE
+    SET next_offset = excluded.next_offset, leader_epoch = NULL, max_epoch = excluded.max_epoch, reset_version = excluded.reset_version,
+        ordinary_reset_at = greatest(p.ordinary_reset_at, excluded.ordinary_reset_at), updated_at = excluded.updated_at;
+    GET DIAGNOSTICS rewound = ROW_COUNT;
+    RETURN rewound;
+END
+$$;
+
 -- It locks no row that a coordinator writes, so a session that stays open delays no producer.
 CREATE OR REPLACE FUNCTION rowlock.abort_transaction(id text, number bigint) RETURNS boolean
 LANGUAGE plpgsql AS $$

@@ -16,7 +16,8 @@ BEGIN
             USING ERRCODE = 'object_in_use', HINT = 'If it is a copy that was attached too early, pass force => true.';
     END IF;
     TRUNCATE rowlock.outbox, rowlock.outbox_batch, rowlock.outbox_parked, rowlock.outbox_relay, rowlock.scheduled, rowlock.consumer_position,
-        rowlock.outbox_origin, rowlock.outbox_identity, rowlock.group_owner, rowlock.position_move, rowlock.position_fence, rowlock.inbox_record, rowlock.sink CASCADE;
+        rowlock.outbox_origin, rowlock.outbox_identity, rowlock.group_owner, rowlock.position_move, rowlock.position_fence, rowlock.position_replay,
+        rowlock.position_failure, rowlock.inbox_record, rowlock.sink CASCADE;
 END
 $$;
 COMMENT ON FUNCTION rowlock.clear_copy IS 'Deletes all records, positions, sinks and inboxes that a copy has from its original';

@@ -104,8 +104,13 @@ RETURNS TABLE (id bigint, key bytea, value bytea, headers jsonb, partition integ
 LANGUAGE plpgsql ROWS 1 SECURITY DEFINER SET search_path = pg_catalog, pg_temp SET enable_seqscan = off SET enable_bitmapscan = off SET jit = off
 SET plan_cache_mode = force_generic_plan AS $$
 DECLARE
-    head rowlock.inbox_record := rowlock.inbox_next((rowlock.inbox_find(name, false)).sink_id);
+    box rowlock.inbox := rowlock.inbox_find(name, false);
+    head rowlock.inbox_record;
 BEGIN
+    -- A rewind holds this lock while it deletes the records, so it precedes the record's lock.
+    PERFORM pg_advisory_xact_lock_shared(rowlock.position_lock_key(coalesce(box.from_group, box.name), box.topic));
+    head := rowlock.inbox_next(box.sink_id);
+    PERFORM rowlock.inbox_begin_work(head.id);
     IF rowlock.inbox_remove(head.id) THEN
         RETURN QUERY SELECT head.id, head.key, head.value, head.headers, head.partition, head.record_offset, head.record_millis, head.attempts;
     END IF;
@@ -207,9 +212,17 @@ CREATE OR REPLACE FUNCTION rowlock.inbox_take_many(name text, ids bigint[], part
 LANGUAGE plpgsql SECURITY DEFINER SET search_path = pg_catalog, pg_temp SET enable_seqscan = off SET enable_bitmapscan = off SET jit = off
 SET enable_hashjoin = off SET enable_mergejoin = off SET plan_cache_mode = force_generic_plan SET lock_timeout = '10s' AS $$
 DECLARE
-    wanted_id bigint := (rowlock.inbox_find(name, false)).sink_id;
+    box rowlock.inbox := rowlock.inbox_find(name, false);
+    wanted_id bigint := box.sink_id;
     successors bigint[];
 BEGIN
+    -- A transaction sends the outgoing records of all its records, or of none.
+    IF EXISTS (SELECT FROM rowlock.position_replay WHERE (group_id, topic) = (coalesce(box.from_group, box.name), box.topic) AND is_running) THEN
+        IF EXISTS (SELECT FROM unnest(partitions, record_offsets) AS r (p, o)
+            WHERE rowlock.replay_has_sent(coalesce(box.from_group, box.name), box.topic, r.p, r.o) <> rowlock.is_replaying()) THEN
+            RETURN false;
+        END IF;
+    END IF;
     WITH taken AS (
         DELETE FROM rowlock.inbox_record AS r
         WHERE r.id = ANY (ids) AND (r.sink_id = wanted_id AND r.is_reserved AND r.attempts = 0
@@ -230,6 +243,7 @@ DECLARE
     head rowlock.inbox_record;
     successor bigint;
 BEGIN
+    PERFORM rowlock.inbox_begin_work($1);
     -- One statement takes a record that certainly passes all checks. The rest of the function decides the other calls.
     DELETE FROM rowlock.inbox_record AS r
     WHERE r.id = $1 AND (r.is_reserved AND (r.partition, r.record_offset, r.attempts) = ($2, $3, $4) AND (
@@ -278,7 +292,12 @@ BEGIN
                 ARRAY[error, box.topic, head.partition::text, head.record_offset::text, coalesce(box.from_group, box.name)]))
         ) AS header) AS letter
     WHERE bytes <= 8388608 AND cardinality(names) <= 100000;
-    RETURN FOUND;
+    IF NOT FOUND THEN
+        RETURN false;
+    ELSIF NOT starts_with(box.topic, 'redrive.') THEN
+        PERFORM rowlock.replay_store_failure(coalesce(box.from_group, box.name), box.topic, head.partition, head.record_offset);
+    END IF;
+    RETURN true;
 END
 $$;
 

@@ -224,6 +224,8 @@ BEGIN
             USING ERRCODE = 'object_not_in_prerequisite_state',
                 HINT = 'Call rowlock.close_inbox, retry or discard its held records, and let its workers finish. The replay opens it again.';
     END IF;
+    -- Unlike a rewind, this replay sends the outgoing records again.
+    UPDATE rowlock.position_replay SET is_running = false WHERE (group_id, topic) = (coalesce(box.from_group, box.name), box.topic);
     IF start_time IS NULL THEN
         WITH wanted AS (SELECT n - 1 AS partition, o FROM unnest(start_offsets) WITH ORDINALITY AS s (o, n) WHERE o IS NOT NULL),
         -- Without a time, the row leaves out no record. It only tells a second replay how far the inbox had read.

@@ -35,6 +35,13 @@ BEGIN
 END
 $$;
 
+-- Whether the transaction processes a record whose outgoing records were sent before a rewind. A trigger still publishes its table's changes.
+-- It has no SET clause, so that PostgreSQL inlines it.
+CREATE OR REPLACE FUNCTION rowlock.is_replaying() RETURNS boolean
+LANGUAGE sql STABLE AS $$
+    SELECT coalesce(pg_catalog.current_setting('rowlock.replaying', true) = 'on' AND pg_catalog.pg_trigger_depth() = 0, false)
+$$;
+
 -- It only inserts, so it causes no serialization failures. It sends no NOTIFY, which would serialize all commits.
 CREATE OR REPLACE FUNCTION rowlock.produce(topic text, key bytea, value bytea, headers jsonb DEFAULT NULL, partition integer DEFAULT NULL)
 RETURNS bigint LANGUAGE plpgsql SECURITY DEFINER SET search_path = pg_catalog, pg_temp AS $$
@@ -100,6 +107,9 @@ BEGIN
     END IF;
     -- This is cheaper than RETURNING.
     row_id := nextval('rowlock.outbox_id');
+    IF rowlock.is_replaying() THEN
+        RETURN row_id;
+    END IF;
     INSERT INTO rowlock.outbox (id, size, partition, role_name, topic, key, value, header_keys, header_values)
     VALUES (row_id, bytes, partition, session_user, topic, key, value, names, contents);
     RETURN row_id;
@@ -212,6 +222,9 @@ BEGIN
         RETURN row_ids;
     END IF;
     row_ids := ARRAY(SELECT nextval('rowlock.outbox_id') FROM generate_series(1, records));
+    IF rowlock.is_replaying() THEN
+        RETURN row_ids;
+    END IF;
     -- In a select list, unnest streams its arrays side by side. In a FROM clause it would copy each one first.
     INSERT INTO rowlock.outbox (id, size, partition, role_name, topic, key, value)
     SELECT r.id, coalesce(octet_length(r.key), 0) + coalesce(octet_length(r.value), 0), r.partition, session_user, produce_many.topic,

@@ -57,6 +57,10 @@ LANGUAGE sql STABLE SECURITY DEFINER SET search_path = pg_catalog, pg_temp AS $$
     SELECT rowlock.check_access(), rowlock.position_check_group($1);
     SELECT p.next_offset, p.leader_epoch, p.version FROM rowlock.consumer_position AS p
     WHERE p.group_id = $1 AND p.topic = $2 AND p.partition_index = $3
+    UNION ALL
+    -- After a rewind of the topic, a partition without a position starts at its beginning too.
+    SELECT 0, NULL, 0 WHERE NOT EXISTS (SELECT FROM rowlock.consumer_position AS p WHERE (p.group_id, p.topic, p.partition_index) = ($1, $2, $3))
+        AND EXISTS (SELECT FROM rowlock.position_replay AS r WHERE (r.group_id, r.topic) = ($1, $2) AND (r.is_running OR r.end_offset > 0))
 $$;
 COMMENT ON FUNCTION rowlock.stored_position IS 'The offset at which a consumer resumes. No row if the group has no position';
 
@@ -154,3 +158,34 @@ BEGIN
 END
 $$;
 COMMENT ON FUNCTION rowlock.restrict_groups IS 'Limits a role and its members to these groups. A final * makes a prefix, and NULL lifts the limit';
+
+-- These three serve rowlock.rewind. The cluster's database has its own versions.
+CREATE OR REPLACE FUNCTION rowlock.position_list(wanted_group text, wanted_topic text) RETURNS TABLE (partition integer, next_offset bigint)
+LANGUAGE sql STABLE SET search_path = pg_catalog, pg_temp AS $$
+    SELECT p.partition_index, p.next_offset FROM rowlock.consumer_position AS p WHERE (p.group_id, p.topic) = ($1, $2) AND p.next_offset IS NOT NULL
+$$;
+
+CREATE OR REPLACE FUNCTION rowlock.position_lock(wanted_group text, wanted_topic text) RETURNS void
+LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp AS $$
+BEGIN
+    PERFORM FROM rowlock.consumer_position WHERE (group_id, topic) = ($1, $2) ORDER BY partition_index FOR NO KEY UPDATE;
+END
+$$;
+
+-- This database does not know the partitions that have no position. See stored_position for those.
+CREATE OR REPLACE FUNCTION rowlock.position_rewind(wanted_group text, wanted_topic text, send_again boolean, allow_partial boolean) RETURNS integer
+LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp AS $$
+DECLARE
+    rewound integer;
+BEGIN
+    UPDATE rowlock.consumer_position
+    SET next_offset = rowlock.rewind_partition($1, $2, partition_index, coalesce(next_offset, 0), $3, $4), topic_id = NULL, leader_epoch = NULL,
+        version = version + 1, updated_at = clock_timestamp()
+    WHERE (group_id, topic) = ($1, $2);
+    GET DIAGNOSTICS rewound = ROW_COUNT;
+    IF rewound = 0 THEN
+        PERFORM rowlock.rewind_reject_group($1, $2);
+    END IF;
+    RETURN rewound;
+END
+$$;

@@ -28,6 +28,9 @@ BEGIN
             USING ERRCODE = 'invalid_parameter_value';
     END IF;
     PERFORM rowlock.check_topic_name(topic);
+    IF rowlock.is_replaying() THEN
+        RETURN;
+    END IF;
     -- rowlock.produce decides about each record that may exceed one of its limits. No other transaction ever sees that row.
     IF partition < 0 OR bytes + header_bytes_max > bytes_max OR header_bytes_max > 1000000 THEN
         row_id := rowlock.produce(topic, key, value, headers, partition);
@@ -82,7 +85,8 @@ BEGIN
     IF has_function_privilege('public', 'rowlock.outbox_claim'::regproc, 'EXECUTE') THEN
         PERFORM rowlock.check_access();
     END IF;
-    WHILE placeholder IS NULL AND octet_length(id) <= 500 LOOP
+    -- In a replay, the id may belong to a later record by now.
+    WHILE placeholder IS NULL AND octet_length(id) <= 500 AND NOT rowlock.is_replaying() LOOP
         DELETE FROM rowlock.scheduled AS s WHERE s.id = cancel.id COLLATE "C" RETURNING coalesce(s.owner_role, s.role_name) INTO creator;
         IF FOUND THEN
             PERFORM rowlock.check_creator(creator, format('The scheduled record "%s"', id));

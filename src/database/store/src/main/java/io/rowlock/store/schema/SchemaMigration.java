@@ -99,7 +99,8 @@ public final class SchemaMigration {
      * define only the functions that a view, a trigger or a grant needs, because {@link ClusterFunctions} installs all afterwards.
      */
     private static Map<String, String> parts() {
-        Map<String, String> parts = new HashMap<>(Map.of("tables-3", InstallScript.part("tables/tables-3")));
+        Map<String, String> parts = new HashMap<>(Map.of(
+                "tables-3", InstallScript.part("tables/tables-3"), "tables-5", InstallScript.part("tables/tables-5")));
         Stream.of(
                         "outbox-1",
                         "outbox-2",

@@ -121,7 +121,7 @@ final class PendingOffsetRows {
                 leader_epoch = excluded.leader_epoch,
                 metadata = excluded.metadata,
                 committed_at = excluded.committed_at,
-                expires_at = NULL
+                expires_at = CASE WHEN starts_with(o.group_id, 'rowlock-redrive.') THEN o.expires_at END
             WHERE o.committed_at <= excluded.committed_at
             """;
 

@@ -7,6 +7,7 @@ import io.rowlock.broker.assembly.BrokerContext;
 import io.rowlock.broker.assembly.FeatureAssembly;
 import io.rowlock.broker.assembly.PartitionServices;
 import io.rowlock.broker.consumer.ConsumerStore;
+import io.rowlock.broker.coordinator.store.group.GroupStore;
 import io.rowlock.broker.metrics.MetricSink;
 import io.rowlock.broker.outbox.OutboxRelay;
 import io.rowlock.protocol.ApiKey;
@@ -26,7 +27,7 @@ public final class ConsumerAssembly implements FeatureAssembly {
     private final DeadLetterMonitor deadLetters;
     private final DroppedQueueRecords dropped;
 
-    public ConsumerAssembly(BrokerContext node, ConsumerStore store) {
+    public ConsumerAssembly(BrokerContext node, ConsumerStore store, GroupStore groups) {
         this.node = node;
         Executor readers = node.threads().readers();
         OffsetInspector inspector = new OffsetInspector(node.partitions(), readers, node.clock());
@@ -52,7 +53,7 @@ public final class ConsumerAssembly implements FeatureAssembly {
         services.retention().prepareRoundsWith(holds::refresh);
         this.overtaken = new OvertakenFetches(node.partitions(), survey, node.access());
         this.dropped = new DroppedQueueRecords(node.access(), node.clock(), node.scheduler());
-        this.deadLetters = new DeadLetterMonitor(node.partitions(), inspector, survey, node.scheduler());
+        this.deadLetters = new DeadLetterMonitor(node.partitions(), inspector, survey, groups, node.scheduler());
     }
 
     /** Makes later surveys read the consumers in a relay's database. */

@@ -6,6 +6,9 @@ import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.cluster.link.LinkedTopic;
 import io.rowlock.broker.consumer.ConsumerProgress;
+import io.rowlock.broker.coordinator.store.group.CommittedOffset;
+import io.rowlock.broker.coordinator.store.group.CommittedOffsetQuery;
+import io.rowlock.broker.coordinator.store.group.GroupStore;
 import io.rowlock.broker.partition.Partition;
 import io.rowlock.broker.partition.PartitionView;
 import io.rowlock.broker.partition.ReplicaManager;
@@ -14,6 +17,7 @@ import io.rowlock.ports.async.OutageLogger;
 import io.rowlock.ports.async.PeriodicTask;
 import io.rowlock.ports.async.Stages;
 import io.rowlock.protocol.ErrorCode;
+import io.rowlock.protocol.SentLetters;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Iterator;
@@ -21,22 +25,27 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
 
 /**
- * Reports the unhandled dead letters in the partitions that this node leads. A letter is handled once any consumer has passed it, such as
- * the group of a redrive. Thread-safe.
+ * Reports the unhandled dead letters in the partitions that this node leads. A letter is handled once a redrive has sent it, or any
+ * consumer has passed it. Thread-safe.
  */
 public final class DeadLetterMonitor {
 
     private static final System.Logger LOG = System.getLogger(DeadLetterMonitor.class.getName());
 
+    /** In so many ranges of unsent offsets of a partition, the count leaves out leading transaction markers. Each needs a read. */
+    private static final int INSPECTED_RANGES_MAX = 100;
+
     private final ReplicaManager partitions;
     private final OffsetInspector inspector;
     private final ConsumerSurvey survey;
+    private final GroupStore groups;
     private final DeadLetterPartitions detector;
     private final PeriodicTask checks;
 
@@ -44,7 +53,12 @@ public final class DeadLetterMonitor {
     private volatile Map<UUID, String> problems = Map.of();
 
     public DeadLetterMonitor(
-            ReplicaManager partitions, OffsetInspector inspector, ConsumerSurvey survey, Scheduler scheduler) {
+            ReplicaManager partitions,
+            OffsetInspector inspector,
+            ConsumerSurvey survey,
+            GroupStore groups,
+            Scheduler scheduler) {
+        this.groups = groups;
         this.partitions = partitions;
         this.inspector = inspector;
         this.survey = survey;
@@ -102,19 +116,34 @@ public final class DeadLetterMonitor {
 
     private CompletionStage<Boolean> count(
             List<TopicInfo> topics, Map<TopicInfo, List<Partition>> byTopic, Map<UUID, String> found) {
+        List<CommittedOffsetQuery> redrives = topics.stream()
+                .map(topic -> new CommittedOffsetQuery(SentLetters.group(topic.name()), Set.of(topic.id())))
+                .toList();
         return survey.reader()
                 .read(topics)
-                .thenApplyAsync(
-                        reading -> {
-                            topics.forEach(topic ->
-                                    count(topic, Objects.requireNonNull(byTopic.get(topic)), reading.of(topic), found));
+                .thenCombineAsync(
+                        groups.fetchOffsets(redrives),
+                        (reading, sent) -> {
+                            for (int i = 0; i < topics.size(); i++) {
+                                TopicInfo topic = topics.get(i);
+                                count(
+                                        topic,
+                                        Objects.requireNonNull(byTopic.get(topic)),
+                                        reading.of(topic),
+                                        sent.get(i),
+                                        found);
+                            }
                             return true;
                         },
                         survey.thread());
     }
 
     private void count(
-            TopicInfo topic, List<Partition> led, List<ConsumerProgress> consumers, Map<UUID, String> found) {
+            TopicInfo topic,
+            List<Partition> led,
+            List<ConsumerProgress> consumers,
+            List<CommittedOffset> redriven,
+            Map<UUID, String> found) {
         // A running consumer is about to handle them. If it stalls, ConsumerMonitor reports that.
         if (consumers.stream().anyMatch(ConsumerProgress::active)) {
             return;
@@ -131,10 +160,19 @@ public final class DeadLetterMonitor {
                 long handled = consumers.stream()
                         .mapToLong(consumer -> consumer.offsets().getOrDefault(index, 0L))
                         .reduce(partition.startOffset(view.leaderLog()), Math::max);
-                long next =
-                        inspector.nextRecord(partition, view, handled, deadline).offset();
-                first = letters == 0 ? "offset " + next + " of partition " + index : first;
-                letters += Math.max(0, view.lastStableOffset() - next);
+                SentLetters sent = sentLetters(redriven, index);
+                long from = sent.firstUnsent(handled);
+                for (int ranges = 0; from < view.lastStableOffset(); ranges++) {
+                    long end = Math.min(sent.nextSent(from), view.lastStableOffset());
+                    long next = ranges < INSPECTED_RANGES_MAX
+                            ? inspector
+                                    .nextRecord(partition, view, from, deadline)
+                                    .offset()
+                            : from;
+                    first = letters == 0 ? "offset " + next + " of partition " + index : first;
+                    letters += Math.max(0, end - next);
+                    from = sent.firstUnsent(end);
+                }
             }
         }
         if (letters > 0) {
@@ -143,6 +181,19 @@ public final class DeadLetterMonitor {
                     "Topic " + topic.name() + " has " + letters + " unhandled dead letter" + (letters == 1 ? "" : "s")
                             + ", starting at " + first + ".");
         }
+    }
+
+    private static SentLetters sentLetters(List<CommittedOffset> redriven, int partition) {
+        for (CommittedOffset each : redriven) {
+            if (each.partition() == partition) {
+                try {
+                    return new SentLetters(each.offset(), each.metadata());
+                } catch (IllegalArgumentException e) {
+                    LOG.log(System.Logger.Level.DEBUG, "The next redrive reports its damaged progress", e);
+                }
+            }
+        }
+        return new SentLetters(0, "");
     }
 
     public void report(AlertSink alerts) {

@@ -85,7 +85,7 @@ public enum AlertKind {
     DEAD_LETTERS_FAILING(Severity.WARNING, "Fix the cause, and the group continues. See docs/develop/queues.md."),
     UNHANDLED_DEAD_LETTERS(
             Severity.WARNING,
-            "Fix the cause, and redrive them. To discard them, run rowlock topic trim with --before latest. See docs/manage/consumers.md#handle-dead-letters."),
+            "Fix the cause, and run rowlock redrive. To discard them, run rowlock topic trim with --before latest. See docs/manage/consumers.md#handle-dead-letters."),
     DATABASE_LOGIN_FAILING(
             Severity.CRITICAL,
             "Correct the password or the role before the open connections end. See docs/deploy/postgresql.md."),

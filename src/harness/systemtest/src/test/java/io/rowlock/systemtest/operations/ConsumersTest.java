@@ -350,6 +350,12 @@ class ConsumersTest {
                                 discarded + " has 1 unhandled")
                         .doesNotContain(jobs + " has"));
 
+        rowlock("redrive dlq.mailer --offset 1").expectSuccess();
+        Wait.await("doctor counts the others")
+                .pollInterval(Duration.ofSeconds(2))
+                .untilAsserted(() -> assertThat(rowlock("doctor").out())
+                        .contains("Topic dlq.mailer has 2 unhandled dead letters, starting at offset 0"));
+
         HttpRequest redrive = HttpRequest.newBuilder(
                         URI.create("http://127.0.0.1:" + node.httpPort() + "/api/v1/topics/dlq.mailer/redrive"))
                 .header("Content-Type", "application/json")
@@ -358,7 +364,7 @@ class ConsumersTest {
         assertThat(HttpClient.newHttpClient()
                         .send(redrive, HttpResponse.BodyHandlers.ofString())
                         .body())
-                .contains("\"redriven\":3");
+                .contains("\"redriven\":2");
         rowlock("consume " + read + " --group support --from earliest --exit").expectSuccess();
         rowlock("topic trim " + discarded + " --before latest --yes").expectSuccess();
 

@@ -29,6 +29,8 @@ import io.rowlock.connector.outgoing.OutboxChannel;
 import io.rowlock.connector.outgoing.OutboxInterceptor;
 import io.rowlock.connector.outgoing.OutgoingChannel;
 import io.rowlock.connector.queue.QueueChannel;
+import io.rowlock.connector.redrive.RedriveSettings;
+import io.rowlock.connector.redrive.RedrivenChannel;
 import io.rowlock.connector.sql.ExactlyOnce;
 import io.rowlock.connector.sql.JdbcDatabase;
 import io.rowlock.connector.sql.OutboxDatabases;
@@ -75,6 +77,7 @@ import org.eclipse.microprofile.config.ConfigProvider;
 import org.eclipse.microprofile.reactive.messaging.Message;
 import org.eclipse.microprofile.reactive.messaging.spi.Connector;
 import org.eclipse.microprofile.reactive.messaging.spi.ConnectorFactory;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The connector {@code rowlock}: creates the channels that read and write topics of Rowlock or Apache Kafka, and
@@ -147,42 +150,24 @@ public class RowlockConnector implements InboundConnector, OutboundConnector, He
         } else if (!group.isQueue() && (sql.feedsOutbox(name) || sql.emitsToOutbox(name))) {
             SqlIntents.checkFeeding(name, resolved.attributes());
         }
-        Inbound channel;
+        Receivers receivers = new Receivers(settings.getChannel(), new ChannelSignatures(beanManager));
+        Inbound channel = newChannel(resolved, exactlyOnce, receivers, addsSmallRyeMetadata);
         if (exactlyOnce != null && group.isInbox()) {
-            channel = new InboxChannel(
-                    vertx(),
-                    settings,
-                    resolved.attributes(),
-                    telemetry(),
-                    beans,
-                    addsSmallRyeMetadata,
-                    exactlyOnce,
-                    exactlyOnce.database() instanceof JdbcDatabase jdbc
-                            ? inboxWakeUps.computeIfAbsent(settings.getDatasource(), any -> jdbc.newInboxWakeUps())
-                            : null);
             GuaranteeLog.inbox(settings);
         } else {
-            Receivers receivers = new Receivers(settings.getChannel(), new ChannelSignatures(beanManager));
-            channel = group.isQueue()
-                    ? new QueueChannel(
-                            vertx(),
-                            settings,
-                            resolved.attributes(),
-                            telemetry(),
-                            beans,
-                            addsSmallRyeMetadata,
-                            earlyAcks.appliesTo(settings.getChannel(), receivers))
-                    : new IncomingChannel(
-                            vertx(),
-                            settings,
-                            resolved.attributes(),
-                            telemetry(),
-                            beans,
-                            addsSmallRyeMetadata,
-                            exactlyOnce,
-                            receivers,
-                            earlyAcks);
             GuaranteeLog.incoming(settings, resolved.attributes(), receivers);
+        }
+        // The commits of a stream of payloads trail the results of one consumer.
+        if (RedriveSettings.applyTo(settings, resolved.attributes())
+                && !earlyAcks.appliesTo(settings.getChannel(), receivers)) {
+            channel = new RedrivenChannel(
+                    channel,
+                    resolved,
+                    own -> newChannel(
+                            own,
+                            exactlyOnce == null ? null : exactlyOnce.forRedrives(),
+                            receivers,
+                            addsSmallRyeMetadata));
         }
         incoming.add(channel);
         Multi<? extends Message<?>> messages = exactlyOnce != null || sql.feedsOutbox(settings.getChannel())
@@ -196,6 +181,48 @@ public class RowlockConnector implements InboundConnector, OutboundConnector, He
                 .incomingMethods(settings.getChannel())
                 .size();
         return Broadcast.of(messages, methods, BROADCAST_SUBSCRIBE_TIMEOUT);
+    }
+
+    private Inbound newChannel(
+            ResolvedConfig resolved,
+            @Nullable ExactlyOnce exactlyOnce,
+            Receivers receivers,
+            boolean addsSmallRyeMetadata) {
+        ConnectorAttributesIncomingConfiguration settings =
+                new ConnectorAttributesIncomingConfiguration(resolved.config());
+        GroupAttributes group = new GroupAttributes(resolved.attributes());
+        if (exactlyOnce != null && group.isInbox()) {
+            return new InboxChannel(
+                    vertx(),
+                    settings,
+                    resolved.attributes(),
+                    telemetry(),
+                    beans,
+                    addsSmallRyeMetadata,
+                    exactlyOnce,
+                    exactlyOnce.database() instanceof JdbcDatabase jdbc
+                            ? inboxWakeUps.computeIfAbsent(settings.getDatasource(), any -> jdbc.newInboxWakeUps())
+                            : null);
+        }
+        return group.isQueue()
+                ? new QueueChannel(
+                        vertx(),
+                        settings,
+                        resolved.attributes(),
+                        telemetry(),
+                        beans,
+                        addsSmallRyeMetadata,
+                        earlyAcks.appliesTo(settings.getChannel(), receivers))
+                : new IncomingChannel(
+                        vertx(),
+                        settings,
+                        resolved.attributes(),
+                        telemetry(),
+                        beans,
+                        addsSmallRyeMetadata,
+                        exactlyOnce,
+                        receivers,
+                        earlyAcks);
     }
 
     /** @throws IllegalArgumentException if an attribute is invalid, which fails the application's start */

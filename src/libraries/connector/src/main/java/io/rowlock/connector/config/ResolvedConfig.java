@@ -25,6 +25,13 @@ public record ResolvedConfig(Config config, Map<String, String> attributes) {
         return new LayeredConfig(Map.of(name, value), config, Map.of());
     }
 
+    /** Returns a configuration with other values for some attributes. */
+    public ResolvedConfig with(Map<String, String> overrides) {
+        Map<String, String> all = new HashMap<>(attributes);
+        all.putAll(overrides);
+        return new ResolvedConfig(new LayeredConfig(overrides, config, Map.of()), all);
+    }
+
     /** Omits the values, which may be secrets. */
     @Override
     public String toString() {

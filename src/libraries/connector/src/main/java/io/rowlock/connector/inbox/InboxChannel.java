@@ -1,6 +1,7 @@
 package io.rowlock.connector.inbox;
 
 import io.opentelemetry.api.OpenTelemetry;
+import io.rowlock.client.Admin;
 import io.rowlock.client.IncomingRecord;
 import io.rowlock.client.RowlockClient;
 import io.rowlock.connector.attribute.ConnectorAttributesIncomingConfiguration;
@@ -339,6 +340,11 @@ public final class InboxChannel implements Inbound {
                 }
             });
         });
+    }
+
+    @Override
+    public Admin admin() {
+        return client.admin();
     }
 
     @Override

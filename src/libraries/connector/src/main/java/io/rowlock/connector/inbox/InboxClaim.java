@@ -9,6 +9,8 @@ import io.rowlock.connector.sql.RecordGroup;
 import io.rowlock.connector.sql.Rollbacks;
 import io.rowlock.positions.Inbox;
 import io.rowlock.positions.InboxRecord;
+import io.rowlock.positions.Original;
+import io.rowlock.positions.Rewinds;
 import io.rowlock.positions.SqlFailures;
 import io.rowlock.positions.SqlSession;
 import io.smallrye.mutiny.Uni;
@@ -17,6 +19,7 @@ import java.sql.SQLTransientException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.eclipse.microprofile.reactive.messaging.Message;
 import org.jspecify.annotations.Nullable;
@@ -98,9 +101,12 @@ final class InboxClaim implements ClaimAttempt {
 
     @Override
     public CompletionStage<Boolean> advance(SqlSession session) {
-        return record.take(session).thenApply(isTaken -> {
+        return record.take(session).thenCompose(isTaken -> {
             isDone = !isTaken;
-            return isTaken;
+            Original original = record.original(inbox);
+            return isTaken && original != null
+                    ? Rewinds.admitsCopy(session, inbox.group(), original)
+                    : CompletableFuture.completedFuture(isTaken);
         });
     }
 

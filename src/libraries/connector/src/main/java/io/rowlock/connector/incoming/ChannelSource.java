@@ -174,8 +174,14 @@ final class ChannelSource {
 
     /** Like {@link #messages}, with all available records in one message. */
     Multi<LazyMessage> batchMessages(int recordsMax) {
-        Multi<LazyMessage> whole =
-                decoded(batches(recordsMax)).map(batch -> () -> batchMessage(admitAll(batch), splitter));
+        Multi<Batch> polled = positions == null
+                ? batches(recordsMax)
+                : batches(recordsMax)
+                        .onItem()
+                        .transformToMultiAndConcatenate(batch -> Multi.createFrom()
+                                .iterable(positions.transactionsOf(batch.records()))
+                                .map(some -> new Batch(some, batch.partitions(), batch.leases(), batch.decoder())));
+        Multi<LazyMessage> whole = decoded(polled).map(batch -> () -> batchMessage(admitAll(batch), splitter));
         return splitter == null ? whole : splitter.withHalves(whole);
     }
 
@@ -343,6 +349,10 @@ final class ChannelSource {
                         metadata,
                         any -> settlement.ack(),
                         settlement::nack);
+    }
+
+    void checkForRewind() {
+        Objects.requireNonNull(positions).checkForRewind(consumer);
     }
 
     List<Blockage> blockages() {

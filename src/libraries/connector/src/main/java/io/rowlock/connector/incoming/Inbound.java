@@ -1,5 +1,6 @@
 package io.rowlock.connector.incoming;
 
+import io.rowlock.client.Admin;
 import io.rowlock.connector.observability.ChannelHealth;
 import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
@@ -10,6 +11,9 @@ public interface Inbound {
 
     /** Returns the channel's messages, for one subscriber. Consumption starts on subscription. Only {@link #close} may complete the stream. */
     Multi<? extends Message<?>> messages();
+
+    /** Returns the admin client of the channel's own connection. */
+    Admin admin();
 
     ChannelHealth health();
 

@@ -1,6 +1,7 @@
 package io.rowlock.connector.incoming;
 
 import io.opentelemetry.api.OpenTelemetry;
+import io.rowlock.client.Admin;
 import io.rowlock.client.Consumer;
 import io.rowlock.client.ConsumerConfig;
 import io.rowlock.client.GroupConfig;
@@ -38,7 +39,9 @@ import io.rowlock.connector.support.Timers;
 import io.rowlock.connector.transaction.PartitionLeases;
 import io.rowlock.ports.SystemClock;
 import io.rowlock.ports.SystemRandom;
+import io.rowlock.positions.RedriveTopics;
 import io.rowlock.positions.RelayWatch;
+import io.rowlock.positions.Rewinds;
 import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.Vertx;
@@ -102,7 +105,7 @@ public final class IncomingChannel implements Inbound {
     /** Null unless failed records go through the outbox. */
     private final @Nullable DatabaseWatch watch;
 
-    private final ScheduledFuture<?> periodicTask;
+    private final List<ScheduledFuture<?>> periodicTasks = new ArrayList<>();
     private final AtomicBoolean hasFailed = new AtomicBoolean();
     /** Guarded by this. */
     private boolean isClosing;
@@ -171,11 +174,18 @@ public final class IncomingChannel implements Inbound {
         failures.retryTopics().forEach(topic -> addRetrySource(topic, false));
         // Kafka accepts 0, a scheduler does not.
         int interval = config.getAutoCommitIntervalMs() == 0 ? 1 : config.getAutoCommitIntervalMs();
-        periodicTask = Timers.SCHEDULER.scheduleWithFixedDelay(
-                () -> client.eventLoop().execute(this::commitAndCheck), interval, interval, TimeUnit.MILLISECONDS);
+        repeat(this::commitAndCheck, interval);
+        if (exactlyOnce != null) {
+            repeat(main::checkForRewind, Rewinds.POLL_INTERVAL.toMillis());
+        }
         shared.meters()
                 .startConsumers(
                         () -> sources().stream().map(ChannelSource::consumer).toList(), client.admin());
+    }
+
+    private void repeat(Runnable task, long millis) {
+        periodicTasks.add(Timers.SCHEDULER.scheduleWithFixedDelay(
+                () -> client.eventLoop().execute(task), millis, millis, TimeUnit.MILLISECONDS));
     }
 
     private ConsumerConfig mainSettings() {
@@ -212,7 +222,7 @@ public final class IncomingChannel implements Inbound {
             RebalanceListener applicationListener) {
         String ownGroup = Objects.requireNonNull(consumer.group()).id();
         PositionHandler positions =
-                exactlyOnce == null ? null : new PositionHandler(exactlyOnce, consumer, client, this::fail);
+                exactlyOnce == null ? null : new PositionHandler(exactlyOnce, group, consumer, client, this::fail);
         CommitStrategy strategy = positions == null ? configured : CommitStrategy.CUSTOM;
         CommitHandler handler = positions == null && strategy == CommitStrategy.CUSTOM
                 ? beans.commitHandlers(config.getCommitStrategy().orElseThrow()).create(name, ownGroup, attributes)
@@ -276,6 +286,10 @@ public final class IncomingChannel implements Inbound {
     }
 
     private RebalanceListener listener() {
+        if (name.contains("$" + RedriveTopics.PREFIX)) {
+            // The application's listener may seek, which would skip or repeat redriven records.
+            return RebalanceListener.NONE;
+        }
         return config.getConsumerRebalanceListenerName()
                 .map(wanted -> beans.listener(wanted)
                         .orElseThrow(() -> new IllegalArgumentException("no RebalanceListener bean has @Identifier(\""
@@ -397,7 +411,7 @@ public final class IncomingChannel implements Inbound {
 
     @Override
     public Uni<Void> close() {
-        periodicTask.cancel(false);
+        periodicTasks.forEach(task -> task.cancel(false));
         if (watch != null) {
             watch.close();
         }
@@ -450,6 +464,11 @@ public final class IncomingChannel implements Inbound {
                         .toList())
                 .andCollectFailures()
                 .replaceWithVoid();
+    }
+
+    @Override
+    public Admin admin() {
+        return client.admin();
     }
 
     @Override

@@ -44,6 +44,10 @@ public final class ChannelHealth {
         failure = String.valueOf(why);
     }
 
+    public boolean hasFailed() {
+        return failure != null;
+    }
+
     /** @param text a note for health reports that does not fail them, or null for none */
     public void warning(@Nullable String text) {
         warning = () -> text;

@@ -1,6 +1,7 @@
 package io.rowlock.connector.queue;
 
 import io.opentelemetry.api.OpenTelemetry;
+import io.rowlock.client.Admin;
 import io.rowlock.client.IncomingRecord;
 import io.rowlock.client.RowlockClient;
 import io.rowlock.client.Subscription;
@@ -217,6 +218,11 @@ public final class QueueChannel implements Inbound {
                             failure -> LOG.log(
                                     Level.WARNING, "Channel " + name + " failed to close its consumer", failure));
         }
+    }
+
+    @Override
+    public Admin admin() {
+        return client.admin();
     }
 
     @Override

@@ -36,6 +36,11 @@ public final class ExactlyOnce {
         this.repeatsFailures = failureStrategy.equals(RETRY);
     }
 
+    /** Returns the state for the consumer of a redrive topic, in which each record has its own transaction. */
+    public ExactlyOnce forRedrives() {
+        return new ExactlyOnce(name, database, isBatch, "dead-letter-queue", 1);
+    }
+
     public Database database() {
         return database;
     }
@@ -59,7 +64,7 @@ public final class ExactlyOnce {
             // The transaction has committed despite the failure, as with dontRollbackOn, so no later one passes this
             // record.
             return database.inOwnTransaction(
-                            session -> Outbox.writeCopy(session, copy).thenApply(done -> true))
+                            session -> claim.writeCopy(session, copy).thenApply(done -> true))
                     .replaceWithVoid();
         }
         if (claim != null) {

@@ -9,6 +9,7 @@ import io.rowlock.connector.sql.RecordClaim.State;
 import io.rowlock.positions.EpochFloor;
 import io.rowlock.positions.PositionKey;
 import io.rowlock.positions.Positions;
+import io.rowlock.positions.Replay;
 import io.rowlock.positions.SqlFailures;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -39,6 +40,7 @@ final class PartitionClaims {
     @Nullable
     String stall;
 
+    private volatile Replay replay = Replay.NONE;
     private long start;
     private long expected;
     private @Nullable Blockage blockage;
@@ -61,7 +63,8 @@ final class PartitionClaims {
         this.epochs = new EpochFloor(key, 0, -1);
     }
 
-    synchronized void activate(long position, int leaderEpoch) {
+    synchronized void activate(long position, int leaderEpoch, Replay running) {
+        replay = running;
         epochs = new EpochFloor(key, position, leaderEpoch);
         // A commit can succeed although its connection is lost.
         if (blockage != null && position > blockage.offset() && !hasChangedTopic()) {
@@ -81,8 +84,19 @@ final class PartitionClaims {
         return isActive;
     }
 
-    synchronized RecordClaim add(IncomingRecord record) {
-        RecordClaim claim = new RecordClaim(this, record, expected, epochs.of(record.offset(), record.leaderEpoch()));
+    /** Whether the record's outgoing records were sent before a rewind. */
+    boolean hasSent(IncomingRecord record) {
+        return replay.hasSent(record.offset());
+    }
+
+    /** The stored position is at least this, unless it was moved back. */
+    synchronized long knownPosition() {
+        return lastCommitted == null ? start : lastCommitted.offset() + 1;
+    }
+
+    synchronized RecordClaim add(IncomingRecord record, RecordClaim.@Nullable Copy source) {
+        RecordClaim claim =
+                new RecordClaim(this, record, source, expected, epochs.of(record.offset(), record.leaderEpoch()));
         expected = record.offset() + 1;
         open.add(claim);
         return claim;

@@ -3,11 +3,13 @@ package io.rowlock.connector.sql;
 import io.rowlock.connector.sql.RecordClaim.State;
 import io.rowlock.positions.PositionKey;
 import io.rowlock.positions.Positions;
+import io.rowlock.positions.SqlFailures;
 import io.rowlock.positions.SqlSession;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.eclipse.microprofile.reactive.messaging.Message;
 
@@ -53,7 +55,17 @@ final class PositionAttempt implements ClaimAttempt {
         return SqlSession.forEach(
                         ranges.values(),
                         range -> RecordClaim.advance(session, range).thenAccept(areNew::add))
-                .thenApply(done -> Positions.allOrNone(areNew));
+                .thenCompose(done ->
+                        Positions.allOrNone(areNew) ? admit(session) : CompletableFuture.completedFuture(false));
+    }
+
+    /** A copy is always alone in its message. */
+    private CompletionStage<Boolean> admit(SqlSession session) {
+        RecordClaim first = claims.get(0);
+        if (claims.stream().anyMatch(claim -> claim.hasSent() != first.hasSent())) {
+            throw SqlFailures.raise("A rewind has replayed a part of the batch", "40001");
+        }
+        return first.admit(session);
     }
 
     @Override

@@ -17,11 +17,16 @@ import io.rowlock.connector.commit.PartitionAckTracker;
 import io.rowlock.connector.commit.Redelivery;
 import io.rowlock.connector.observability.Blockage;
 import io.rowlock.connector.sql.RecordClaim.State;
+import io.rowlock.connector.support.HeaderText;
 import io.rowlock.connector.support.Timers;
+import io.rowlock.positions.Original;
 import io.rowlock.positions.Positions;
+import io.rowlock.positions.Replay;
+import io.rowlock.positions.Rewinds;
 import io.rowlock.positions.SqlFailures;
 import io.smallrye.mutiny.Uni;
 import java.lang.System.Logger.Level;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -31,6 +36,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -49,6 +55,11 @@ public final class PositionHandler implements CommitHandler, Redelivery {
 
     private final ExactlyOnce channel;
     private final String group;
+
+    /** Differs from {@link #group} for the consumer of a retry topic. */
+    private final String channelGroup;
+
+    private final RewindWatch rewinds;
     private final Executor loop;
     private final java.util.function.Consumer<Throwable> failChannel;
     private final Map<TopicPartition, PartitionClaims> partitions = new ConcurrentHashMap<>();
@@ -59,6 +70,7 @@ public final class PositionHandler implements CommitHandler, Redelivery {
 
     public PositionHandler(
             ExactlyOnce channel,
+            String channelGroup,
             ConsumerConfig consumer,
             RowlockClient client,
             java.util.function.Consumer<Throwable> failChannel) {
@@ -66,6 +78,8 @@ public final class PositionHandler implements CommitHandler, Redelivery {
         this.group = Objects.requireNonNull(consumer.group()).id();
         this.loop = client.eventLoop();
         this.offsets = new PositionOffsets(channel.database, consumer, client.admin(), loop);
+        this.channelGroup = channelGroup;
+        this.rewinds = new RewindWatch(channel.database, client.admin(), loop);
         this.failChannel = failChannel;
     }
 
@@ -105,9 +119,44 @@ public final class PositionHandler implements CommitHandler, Redelivery {
             partition = new PartitionClaims(
                     channel.database, group, record.topicPartition(), tracker, PartitionClaims.NO_OFFSET, null);
         }
-        RecordClaim claim = partition.add(record);
+        RecordClaim claim = partition.add(record, copyOf(record));
         channel.claims.put(record, claim);
         return claim;
+    }
+
+    private RecordClaim.@Nullable Copy copyOf(IncomingRecord record) {
+        Original original = group.equals(channelGroup)
+                ? Original.ofRedriven(record.topic(), name -> HeaderText.first(record, name))
+                : Original.of("delayed-retry-", name -> HeaderText.first(record, name));
+        return original == null ? null : new RecordClaim.Copy(channelGroup, original);
+    }
+
+    /** Divides a batch where a {@link Replay} begins or ends. */
+    public List<List<IncomingRecord>> transactionsOf(List<IncomingRecord> batch) {
+        List<List<IncomingRecord>> parts = new ArrayList<>();
+        boolean hasLastSent = false;
+        for (IncomingRecord record : batch) {
+            PartitionClaims partition = partitions.get(record.topicPartition());
+            boolean hasSent = partition != null && partition.hasSent(record);
+            if (parts.isEmpty() || hasSent != hasLastSent) {
+                parts.add(new ArrayList<>());
+            }
+            parts.get(parts.size() - 1).add(record);
+            hasLastSent = hasSent;
+        }
+        return parts;
+    }
+
+    /** Reads the partitions again whose stored position was moved back. */
+    public void checkForRewind(Consumer consumer) {
+        rewinds.poll(partitions.values(), rewound -> {
+            if (!rewound.isEmpty()) {
+                LOG.log(Level.INFO, "Channel {0} replays {1} after a rewind", channel.name, ids(rewound));
+                reload(consumer, withOpenBatches(rewound), each -> false, 0)
+                        .subscribe()
+                        .with(done -> {}, failChannel);
+            }
+        });
     }
 
     /** Drops the claim of a record that is not delivered again, because its partition was revoked or rewound. */
@@ -143,10 +192,19 @@ public final class PositionHandler implements CommitHandler, Redelivery {
             return;
         }
         offsets.load(consumer, stillAssigned(paused))
+                .chain(starts -> channel.database
+                        .inOwnTransaction(session -> Rewinds.load(
+                                session, paused.stream().map(each -> each.key).toList()))
+                        .map(replays -> Map.entry(starts, replays)))
                 .emitOn(loop)
                 .subscribe()
                 .with(
-                        starts -> stillAssigned(paused).forEach(each -> resume(consumer, each, starts.get(each.id))),
+                        loaded -> stillAssigned(paused)
+                                .forEach(each -> resume(
+                                        consumer,
+                                        each,
+                                        loaded.getKey().get(each.id),
+                                        loaded.getValue().getOrDefault(each.key, Replay.NONE))),
                         failure -> {
                             if (SqlFailures.isPermanent(failure)) {
                                 failChannel.accept(failure);
@@ -178,8 +236,9 @@ public final class PositionHandler implements CommitHandler, Redelivery {
     }
 
     /** Seeks to the committed offset and not to its number, so that its leader epoch reveals a truncation. */
-    private static void resume(Consumer consumer, PartitionClaims partition, @Nullable OffsetAndMetadata start) {
-        partition.activate(start == null ? 0 : start.offset(), start == null ? -1 : start.leaderEpoch());
+    private static void resume(
+            Consumer consumer, PartitionClaims partition, @Nullable OffsetAndMetadata start, Replay replay) {
+        partition.activate(start == null ? 0 : start.offset(), start == null ? -1 : start.leaderEpoch(), replay);
         consumer.seek(
                 partition.id,
                 start == null && partition.rewindOffset != PartitionClaims.NO_OFFSET
@@ -322,15 +381,25 @@ public final class PositionHandler implements CommitHandler, Redelivery {
                 partition.id,
                 partition.firstOpenOffset(),
                 blockage.cause());
-        List<PartitionClaims> affected = channel.isBatch
-                ? partitions.values().stream()
-                        .filter(each -> each.firstOpenOffset() != PartitionClaims.NO_OFFSET)
-                        .toList()
-                : List.of(partition);
+        List<PartitionClaims> affected = withOpenBatches(List.of(partition));
         // A failure of the method belongs to one record once its batch is split, and the other partitions need not
         // wait.
         boolean blocksAll = problem != null || SqlFailures.isTransient(cause);
         affected.stream().filter(each -> blocksAll && each != partition).forEach(each -> each.countFailure(cause));
+        return reload(consumer, affected, each -> blocksAll || each.id.equals(partition.id), blockage.attempts());
+    }
+
+    private List<PartitionClaims> withOpenBatches(List<PartitionClaims> some) {
+        return channel.isBatch
+                ? partitions.values().stream()
+                        .filter(each -> some.contains(each) || each.firstOpenOffset() != PartitionClaims.NO_OFFSET)
+                        .toList()
+                : some;
+    }
+
+    /** @param waits selects the partitions that are loaded after the backoff for {@code attempts} */
+    private Uni<Void> reload(
+            Consumer consumer, List<PartitionClaims> affected, Predicate<PartitionClaims> waits, int attempts) {
         affected.forEach(PartitionClaims::deactivate);
         consumer.pause(ids(affected));
         // The pause is a task on the loop. The new trackers must follow it, or they would admit records from before the
@@ -347,8 +416,8 @@ public final class PositionHandler implements CommitHandler, Redelivery {
                             each.id,
                             each.hasChangedTopic() ? PartitionClaims.NO_OFFSET : each.firstOpenOffset(),
                             each.blockage()))
-                    .collect(Collectors.partitioningBy(each -> blocksAll || each.id.equals(partition.id)));
-            loadLater(consumer, byWait.getOrDefault(true, List.of()), blockage.attempts());
+                    .collect(Collectors.partitioningBy(waits));
+            loadLater(consumer, byWait.getOrDefault(true, List.of()), Math.max(1, attempts));
             load(consumer, byWait.getOrDefault(false, List.of()), 0);
         });
     }

@@ -2,12 +2,14 @@ package io.rowlock.connector.sql;
 
 import io.rowlock.client.IncomingRecord;
 import io.rowlock.client.OutgoingRecord;
+import io.rowlock.positions.Original;
 import io.rowlock.positions.Positions;
 import io.rowlock.positions.Positions.RecordId;
+import io.rowlock.positions.Rewinds;
 import io.rowlock.positions.SqlSession;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
@@ -27,12 +29,18 @@ public final class RecordClaim {
     /** The metadata of a batch message. */
     public record Batch(List<RecordClaim> claims) {}
 
+    /** What a retry or a redriven record stands for, and the group of its channel. */
+    record Copy(String group, Original original) {}
+
     final PartitionClaims partition;
     final IncomingRecord record;
     /** The position that the consumer expects before this record. */
     final long expected;
 
     private final int leaderEpoch;
+
+    /** Null unless the record is a retry, or was redriven. */
+    private final @Nullable Copy source;
 
     volatile State state = State.DELIVERED;
     /** Whether the last transaction found the record unprocessed. */
@@ -44,7 +52,9 @@ public final class RecordClaim {
     /** Why the method has failed. */
     volatile @Nullable Throwable failure;
 
-    RecordClaim(PartitionClaims partition, IncomingRecord record, long expected, int leaderEpoch) {
+    RecordClaim(
+            PartitionClaims partition, IncomingRecord record, @Nullable Copy source, long expected, int leaderEpoch) {
+        this.source = source;
         this.leaderEpoch = leaderEpoch;
         this.partition = partition;
         this.record = record;
@@ -61,22 +71,40 @@ public final class RecordClaim {
         RecordClaim last = claims.get(claims.size() - 1);
         return Positions.advance(session, first.partition.key, first.expected, first.id(), last.id())
                 .thenCompose(isNew -> {
-                    List<OutgoingRecord> copies = new ArrayList<>();
-                    for (RecordClaim claim : claims) {
-                        claim.wasNew = isNew;
-                        OutgoingRecord copy = claim.copy;
-                        if (isNew && copy != null) {
-                            copies.add(copy);
-                        }
-                    }
-                    return SqlSession.forEach(copies, copy -> Outbox.writeCopy(session, copy))
+                    claims.forEach(claim -> claim.wasNew = isNew);
+                    List<RecordClaim> failed = claims.stream()
+                            .filter(claim -> isNew && claim.copy != null)
+                            .toList();
+                    return SqlSession.forEach(
+                                    failed, claim -> claim.writeCopy(session, Objects.requireNonNull(claim.copy)))
                             .thenApply(done -> isNew);
                 });
+    }
+
+    /** Writes the record's retry or dead letter, and notes for a later rewind that the record is not processed. */
+    CompletionStage<?> writeCopy(SqlSession session, OutgoingRecord failed) {
+        CompletionStage<?> written = Outbox.writeCopy(session, failed);
+        return source == null
+                ? written.thenCompose(done -> Rewinds.noteFailure(session, partition.key, record.offset()))
+                : written;
+    }
+
+    boolean hasSent() {
+        return partition.hasSent(record);
+    }
+
+    /** Returns whether the method runs for this new record, and prepares the transaction for that. It follows the copies of failed records. */
+    CompletionStage<Boolean> admit(SqlSession session) {
+        if (source != null) {
+            return Rewinds.admitsCopy(session, source.group(), source.original());
+        }
+        return hasSent() ? Rewinds.sendNothing(session) : CompletableFuture.completedFuture(true);
     }
 
     /** Whether one step of the position can pass both records. */
     boolean follows(RecordClaim previous) {
         return partition == previous.partition
+                && hasSent() == previous.hasSent()
                 && record.offset() > previous.record.offset()
                 && Objects.equals(record.topicId(), previous.record.topicId());
     }

@@ -217,6 +217,12 @@ class ApiRightsTest extends OnOneNode {
                 .contains("rowlock-redrive.letters");
         allow("operator", "read", "group", "rowlock-redrive.letters");
         assertThat(operator.problem(403, "POST", letters + "/redrive", "{'all':true}"))
+                .contains("transactional id rowlock-redrive.letters");
+        allow("operator", "write", "transactional-id", "rowlock-redrive.letters");
+        assertThat(operator.problem(403, "POST", letters + "/redrive", "{'all':true}"))
+                .contains("describe the topic source");
+        allow("operator", "describe", "topic", "source");
+        assertThat(operator.problem(403, "POST", letters + "/redrive", "{'all':true}"))
                 .contains("write on the topic source");
         allow("operator", "write", "topic", "source");
         operator.post(letters + "/redrive", "{'all':true}");

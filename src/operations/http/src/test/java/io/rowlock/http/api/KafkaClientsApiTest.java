@@ -218,12 +218,13 @@ class KafkaClientsApiTest extends OnOneNode {
         api.post("/topics/dlq.share/redrive", "{'all':true}");
 
         assertThat(values(topic + "/records")).containsExactly("job", "job");
-        assertThat(api.get("/groups/share").get("lag").asInt()).isOne();
+        // The lag includes the marker of the redrive's transaction.
+        assertThat(api.get("/groups/share").get("lag").asInt()).isEqualTo(2);
         Wait.until(
                 "the member has left",
                 () -> api.get("/groups/share").get("members").asInt() == 0);
         api.post("/groups/share/reset-offsets", "{'to':'earliest'}");
-        assertThat(api.get("/groups/share").get("lag").asInt()).isEqualTo(2);
+        assertThat(api.get("/groups/share").get("lag").asInt()).isEqualTo(3);
     }
 
     @Test

@@ -4,7 +4,7 @@ import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_NULL;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.rowlock.admin.json.Schema;
-import io.rowlock.http.api.records.SkippedRecord;
+import io.rowlock.admin.result.SkippedRecord;
 import io.rowlock.http.api.request.Operation;
 import io.rowlock.http.api.request.Operation.Response;
 import io.rowlock.http.api.request.Parameter;

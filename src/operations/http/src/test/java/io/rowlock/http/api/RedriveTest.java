@@ -7,8 +7,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.rowlock.admin.CommandException;
 import io.rowlock.postgres.EmbeddedPostgres;
+import io.rowlock.protocol.message.EndTxnRequest;
 import io.rowlock.protocol.message.OffsetCommitRequest;
 import io.rowlock.protocol.message.ProduceRequest;
+import io.rowlock.protocol.message.TxnOffsetCommitRequest;
 import io.rowlock.sql.SourceSettings;
 import io.rowlock.testkit.tier.LongTier;
 import io.rowlock.testkit.tier.SafetyTier;
@@ -16,6 +18,7 @@ import io.rowlock.testkit.wait.Wait;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.Statement;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -151,7 +154,15 @@ class RedriveTest extends OnOneNode {
                     "{'all':true,'until':'" + result.get("until").asText() + "'}");
         }
 
-        assertThat(api.get(source).get("records").asInt()).isEqualTo(12_000);
+        List<String> values = new ArrayList<>();
+        JsonNode page = api.get(source + "/records?limit=1000");
+        values.addAll(each(page, "/value/text"));
+        while (page.get("more").asBoolean()) {
+            page = api.get(
+                    source + "/records?limit=1000&cursor=" + page.get("cursor").asText());
+            values.addAll(each(page, "/value/text"));
+        }
+        assertThat(values).hasSize(12_000).containsOnly("v");
     }
 
     @Test
@@ -329,6 +340,90 @@ class RedriveTest extends OnOneNode {
 
         assertThat(problem.get("detail").asText()).isEqualTo("The commit failed.");
         assertThat(problem.get("redriven").asInt()).isEqualTo(2);
+    }
+
+    @Test
+    void eachLetterIsSentOnceAndASkippedOneLater() {
+        String source = api.topic("once", 1);
+        String letters = api.topic("once-letters", 1);
+        api.produce(letters, letter("a", "once"), letter("b", "missing"), letter("c", "once"), letter("d", "once"));
+        String selection = "{'letters':[{'partition':0,'offset':2},{'partition':0,'offset':0}]}";
+
+        assertThat(counts(letters, "{'partition':0,'offset':2}")).isEqualTo("1 sent, 0 before, 0 skipped");
+        assertThat(counts(letters, selection)).isEqualTo("1 sent, 1 before, 0 skipped");
+        assertThat(counts(letters, "{'all':true}")).isEqualTo("1 sent, 0 before, 1 skipped");
+        String created = api.topic("missing", 1);
+        assertThat(counts(letters, "{'all':true}")).isEqualTo("1 sent, 0 before, 0 skipped");
+        assertThat(counts(letters, selection)).isEqualTo("0 sent, 2 before, 0 skipped");
+
+        assertThat(each(api.get(source + "/records"), "/value/text")).containsExactly("c", "a", "d");
+        assertThat(each(api.get(created + "/records"), "/value/text")).containsExactly("b");
+    }
+
+    /** The first attempt leaves its transaction open, as a killed node does. */
+    @Test
+    void anInterruptedRedriveSendsNothingTwice() {
+        String source = api.topic("interrupted", 1);
+        String letters = api.topic("interrupted-letters", 1);
+        api.produce(letters, letter("a", "interrupted"));
+        for (Class<?> step : List.of(EndTxnRequest.class, TxnOffsetCommitRequest.class)) {
+            ApiClient failing = ApiClient.intercepting(fixture, request -> {
+                if (step.isInstance(request)) {
+                    throw CommandException.failed("The node has stopped.");
+                }
+            });
+            assertThat(failing.expect(400, "POST", letters + "/redrive", "{'all':true}")
+                            .get("redriven")
+                            .asInt())
+                    .isZero();
+        }
+
+        assertThat(counts(letters, "{'all':true}")).isEqualTo("1 sent, 0 before, 0 skipped");
+        assertThat(each(api.get(source + "/records"), "/value/text")).containsExactly("a");
+    }
+
+    @Test
+    void aCopyReachesOtherConsumersOnlyOnRequest() {
+        String source = api.topic("popular", 1);
+        String letters = api.topic("popular-letters", 1);
+        for (String group : List.of("billing", "shipping")) {
+            api.post("/groups/" + group + "/reset-offsets", "{'topic':'popular','to':'earliest'}");
+            api.produce(
+                    letters,
+                    "{'value':'%s','headers':[%s,%s]}"
+                            .formatted(
+                                    group, header("dead-letter-topic", "popular"), header("dead-letter-group", group)));
+        }
+
+        assertThat(api.post(letters + "/redrive", "{'all':true}")
+                        .at("/skippedRecords/0/reason")
+                        .asText())
+                .contains("would also reach shipping", "Group billing is not running", "--every-group");
+
+        String own = api.topic("redrive.billing.popular", 1);
+        api.post("/groups/billing/reset-offsets", "{'topic':'redrive.billing.popular','to':'earliest'}");
+        assertThat(counts(letters, "{'all':true,'group':'billing'}")).isEqualTo("1 sent, 0 before, 0 skipped");
+        assertThat(counts(letters, "{'all':true,'everyGroup':true}")).isEqualTo("1 sent, 0 before, 0 skipped");
+        assertThat(each(api.get(own + "/records"), "/value/text")).containsExactly("billing");
+        assertThat(each(api.get(source + "/records"), "/value/text")).containsExactly("shipping");
+    }
+
+    @Test
+    void aCopyDoesNotReplaceTheLaterRecordsOfACompactedTopic() {
+        api.expect(201, "POST", "/topics", "{'name':'prices','configs':{'cleanup.policy':'compact'}}");
+        String letters = api.topic("prices-letters", 1);
+        api.produce(letters, "{'key':'k','value':'old','headers':[" + header("dead-letter-topic", "prices") + "]}");
+
+        assertThat(api.post(letters + "/redrive", "{'all':true}")
+                        .at("/skippedRecords/0/reason")
+                        .asText())
+                .contains("compacted");
+    }
+
+    private String counts(String letters, String body) {
+        JsonNode result = api.post(letters + "/redrive", body);
+        return result.get("redriven") + " sent, " + result.get("alreadySent") + " before, " + result.get("skipped")
+                + " skipped";
     }
 
     /** The two servers share only the broker. */

@@ -11,6 +11,7 @@ import io.rowlock.broker.group.GroupCoordinator;
 import io.rowlock.broker.group.model.MemberClaim;
 import io.rowlock.broker.group.offsets.OffsetCommitResult;
 import io.rowlock.protocol.ErrorCode;
+import io.rowlock.protocol.SentLetters;
 import io.rowlock.protocol.message.OffsetCommitRequest;
 import io.rowlock.protocol.message.OffsetCommitRequest.OffsetCommitRequestPartition;
 import io.rowlock.protocol.message.OffsetCommitRequest.OffsetCommitRequestTopic;
@@ -26,9 +27,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Handles OffsetCommit, versions 2 to 10. Responds when the offsets are persisted. */
 public final class OffsetCommitHandler implements ApiHandler<OffsetCommitRequest, OffsetCommitResponse> {
-
-    /** These groups store the progress of redrives. Their offsets do not expire, or a redrive would send old dead letters again. */
-    public static final String REDRIVE_GROUP_PREFIX = "rowlock-redrive.";
 
     private static final short LAST_RETENTION_VERSION = 4;
     private static final short MEMBER_EPOCH_VERSION = 9;
@@ -68,7 +66,8 @@ public final class OffsetCommitHandler implements ApiHandler<OffsetCommitRequest
 
     /** Returns null for {@code offsets.retention.minutes}. */
     private static @Nullable Duration retention(short version, OffsetCommitRequest request) {
-        if (request.groupId().startsWith(REDRIVE_GROUP_PREFIX)) {
+        // If the progress of redrives expired, the next one would send old dead letters again.
+        if (request.groupId().startsWith(SentLetters.GROUP_PREFIX)) {
             return Duration.ofMillis(RETENTION_MS_MAX);
         }
         return version <= LAST_RETENTION_VERSION && request.retentionTimeMs() >= 0

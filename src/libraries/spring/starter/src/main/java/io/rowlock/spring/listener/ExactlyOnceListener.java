@@ -123,11 +123,14 @@ final class ExactlyOnceListener {
                 new TreeMap<>(Comparator.comparing(positions::key));
         inLockOrder.putAll(Batches.byPartition(records));
         AtomicBoolean isRouted = new AtomicBoolean();
+        AtomicBoolean isOutdated = new AtomicBoolean();
         Delivery delivery = transaction.deliver(
                 records.size(),
                 () -> {
                     isRouted.set(store.isInOtherDatabase());
-                    return advance(positions, inLockOrder, isRouted.get());
+                    Claim claim = advance(positions, inLockOrder, isRouted.get());
+                    isOutdated.set(claim == Claim.NEW && !positions.admit(records.get(0)));
+                    return isOutdated.get() ? Claim.PROCESSED : claim;
                 },
                 call);
         Outcome outcome = delivery.outcome(failure -> isStopping.getAsBoolean()
@@ -141,8 +144,9 @@ final class ExactlyOnceListener {
                     // The error handler receives it, as it would without us. Its retry finds the records processed.
                     throw delivery.reason();
                 }
-                // Otherwise the container's commit advances the positions in the default database.
-                if (!isRouted.get()) {
+                // Otherwise the container's commit advances the positions in the default database. It also passes an
+                // outdated copy, whose transaction has rolled back.
+                if (!isRouted.get() && !isOutdated.get()) {
                     inLockOrder.forEach((id, some) ->
                             notePassed(positions, id, some.get(some.size() - 1), outcome == Outcome.COMMITTED));
                 }
@@ -153,7 +157,12 @@ final class ExactlyOnceListener {
             }
             // The error handler must not count this attempt, and skip the record.
             case INTERRUPTED -> positions.rewind(inLockOrder.keySet(), delivery.reason());
-            case FAILED -> throw delivery.reason();
+            case FAILED -> {
+                ConsumerRecord<?, ?> first = records.get(0);
+                Objects.requireNonNull(positions.loaded(GroupPositions.partitionOf(first)))
+                        .failed(first.offset());
+                throw delivery.reason();
+            }
             case DROPPED -> {
                 // The container's commit advances the positions.
             }

@@ -24,6 +24,7 @@ import org.springframework.kafka.config.KafkaListenerEndpointRegistry;
 import org.springframework.kafka.core.ConsumerFactory;
 import org.springframework.kafka.listener.AbstractMessageListenerContainer;
 import org.springframework.kafka.listener.BatchMessageListener;
+import org.springframework.kafka.listener.CommonErrorHandler;
 import org.springframework.kafka.listener.ContainerProperties;
 import org.springframework.kafka.listener.DefaultErrorHandler;
 import org.springframework.kafka.listener.MessageListenerContainer;
@@ -42,7 +43,9 @@ public final class ExactlyOnceRegistry extends KafkaListenerEndpointRegistry {
     private final ListenerIntents intents;
     private final Map<DataSource, InboxWakeUps> wakeUps = new ConcurrentHashMap<>();
     private final SharedGroups groups = new SharedGroups();
-    private final OpenTransactionLog openTransactions = new OpenTransactionLog();
+    private final AdminClients admins = new AdminClients();
+    private final OpenTransactionLog openTransactions = new OpenTransactionLog(admins);
+    private final RedriveContainers redrives = new RedriveContainers(admins);
 
     ExactlyOnceRegistry(ConfigurableListableBeanFactory beans, GuaranteeLog guarantees, ServiceHealth health) {
         this.beans = beans;
@@ -78,13 +81,43 @@ public final class ExactlyOnceRegistry extends KafkaListenerEndpointRegistry {
             if (!settings.isEmpty()) {
                 openTransactions.watch(container, settings);
             }
+            if (!settings.isEmpty() && mayWriteDeadLetters(container)) {
+                redrives.follow(
+                        endpoint,
+                        container,
+                        settings,
+                        () -> attribute == null
+                                ? atLeastOnce(endpoint, factory, methods)
+                                : exactlyOnce(endpoint, factory, methods, attribute));
+            }
         }
         return container;
     }
 
+    private static boolean mayWriteDeadLetters(MessageListenerContainer container) {
+        CommonErrorHandler handler = ((AbstractMessageListenerContainer<?, ?>) container).getCommonErrorHandler();
+        return handler instanceof InboxListener inbox
+                ? inbox.inbox().deadLetterTopic() != null
+                : handler != null && !(handler instanceof RetryForever.Handler);
+    }
+
+    @Override
+    public void stop() {
+        super.stop();
+        redrives.stop();
+    }
+
+    @Override
+    public void stop(Runnable callback) {
+        super.stop(callback);
+        redrives.stop();
+    }
+
     @Override
     public void destroy() {
+        redrives.close();
         openTransactions.close();
+        admins.close();
         super.destroy();
     }
 
@@ -183,9 +216,9 @@ public final class ExactlyOnceRegistry extends KafkaListenerEndpointRegistry {
 
     /**
      * A container keeps the consumer factory that its container factory had when it was created. Other listeners share that container
-     * factory, so it gets its own consumer factory back. The registry creates one container at a time.
+     * factory, so it gets its own consumer factory back. Only one container is created at a time.
      */
-    private MessageListenerContainer createWrapped(
+    private synchronized MessageListenerContainer createWrapped(
             KafkaListenerEndpoint endpoint,
             KafkaListenerContainerFactory<?> factory,
             @Nullable ConsumerWrapper wrapper) {

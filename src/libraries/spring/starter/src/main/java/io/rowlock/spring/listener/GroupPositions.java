@@ -1,10 +1,15 @@
 package io.rowlock.spring.listener;
 
+import io.rowlock.positions.Original;
 import io.rowlock.positions.PositionKey;
 import io.rowlock.positions.Positions;
 import io.rowlock.positions.Positions.RecordId;
+import io.rowlock.positions.RedriveTopics;
+import io.rowlock.positions.Replay;
+import io.rowlock.positions.Rewinds;
 import io.rowlock.positions.SqlFailures;
 import io.rowlock.positions.StoredPositions;
+import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -12,8 +17,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -23,6 +30,7 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.InterruptException;
 import org.apache.kafka.common.errors.WakeupException;
+import org.apache.kafka.common.header.Header;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.NestedExceptionUtils;
 
@@ -37,6 +45,7 @@ final class GroupPositions {
     private final String group;
     private final NavigableMap<TopicPartition, PartitionPosition> partitions;
     private final PositionTypes types;
+    private final RewindWatch rewinds;
     private boolean isMirrored;
 
     GroupPositions(Consumer<?, ?> consumer, PositionStore store, TopicIds topicIds) {
@@ -45,6 +54,7 @@ final class GroupPositions {
         this.topicIds = topicIds;
         this.group = consumer.groupMetadata().groupId();
         this.types = new PositionTypes(group);
+        this.rewinds = new RewindWatch(consumer, store, types);
         this.partitions = new TreeMap<>(Comparator.comparing(types::key));
     }
 
@@ -86,27 +96,61 @@ final class GroupPositions {
         return partitions.values().stream()
                 .filter(partition -> !partition.isLoaded())
                 .mapToLong(PartitionPosition::nanosUntilLoad)
-                .min()
-                .orElse(Long.MAX_VALUE);
+                .reduce(rewinds.nanosUntilDue(), Math::min);
     }
 
     /** Seeks to the positions whose backoff has ended. */
     void loadDue() {
+        unloadRewound();
         List<TopicPartition> due = select(partition -> !partition.isLoaded() && partition.nanosUntilLoad() == 0);
         if (due.isEmpty()) {
             return;
         }
         try {
-            starts(due).forEach((id, start) -> {
+            Map<TopicPartition, OffsetAndMetadata> starts = starts(due);
+            Map<PositionKey, Replay> replays = store.commit(
+                    session -> Rewinds.load(session, due.stream().map(this::key).toList()));
+            starts.forEach((id, start) -> {
                 // The offset's leader epoch lets the consumer detect a truncation.
                 consumer.seek(id, start);
-                Objects.requireNonNull(partitions.get(id)).loaded(key(id), start, topicIds.of(id));
+                Objects.requireNonNull(partitions.get(id))
+                        .loaded(key(id), start, topicIds.of(id), replays.getOrDefault(key(id), Replay.NONE));
             });
         } catch (WakeupException | InterruptException e) {
             throw e;
         } catch (RuntimeException e) {
             rewind(due, e);
         }
+    }
+
+    private void unloadRewound() {
+        if (rewinds.nanosUntilDue() > 0) {
+            return;
+        }
+        Map<TopicPartition, Long> known = new HashMap<>();
+        select(PartitionPosition::isLoaded)
+                .forEach(id -> known.put(id, Objects.requireNonNull(loaded(id)).offset()));
+        for (TopicPartition id : rewinds.poll(known)) {
+            LOG.info("Group " + group + " replays " + id + " after a rewind");
+            Objects.requireNonNull(loaded(id)).unload();
+        }
+    }
+
+    /** Whether the record's outgoing records were sent before a rewind. */
+    boolean hasSent(ConsumerRecord<?, ?> record) {
+        return Objects.requireNonNull(partitions.get(partitionOf(record))).hasSent(record.offset());
+    }
+
+    /** Returns whether the method runs for a new record, and prepares the current transaction for that. */
+    boolean admit(ConsumerRecord<?, ?> record) {
+        Original original = Original.ofRedriven(record.topic(), name -> {
+            Header header = record.headers().lastHeader(name);
+            return header == null || header.value() == null ? null : new String(header.value(), StandardCharsets.UTF_8);
+        });
+        if (original != null) {
+            return store.run(session -> Rewinds.admitsCopy(session, group, original));
+        }
+        return !hasSent(record) || store.run(Rewinds::sendNothing);
     }
 
     /** Commits the starts before any record is delivered. Otherwise a restart would apply a reset again, or skip records with "latest". */
@@ -245,11 +289,16 @@ final class GroupPositions {
             int epoch = next.leaderEpoch().orElse(-1);
             try {
                 RecordId record = partition.recordId(last, epoch);
-                partition.passed(
-                        last,
-                        epoch,
-                        store.commit(
-                                session -> Positions.advance(session, key(id), partition.offset(), record, record)));
+                OptionalLong recovered = id.topic().startsWith(RedriveTopics.PREFIX)
+                        ? OptionalLong.empty()
+                        : partition.recoveredUpTo(last);
+                boolean wasNew =
+                        store.commit(session -> Positions.advance(session, key(id), partition.offset(), record, record)
+                                .thenCompose(isNew -> isNew && recovered.isPresent()
+                                        ? Rewinds.noteFailure(session, key(id), recovered.getAsLong())
+                                                .thenApply(done -> true)
+                                        : CompletableFuture.completedFuture(isNew)));
+                partition.passed(last, epoch, wasNew);
             } catch (RuntimeException e) {
                 rewind(List.of(id), e);
             }

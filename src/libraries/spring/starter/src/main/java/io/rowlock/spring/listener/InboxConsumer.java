@@ -4,7 +4,9 @@ import io.rowlock.positions.Inbox;
 import io.rowlock.positions.InboxRecord;
 import io.rowlock.positions.InboxReservations;
 import io.rowlock.positions.InboxWakeUps;
+import io.rowlock.positions.Original;
 import io.rowlock.positions.Positions;
+import io.rowlock.positions.Rewinds;
 import io.rowlock.positions.SqlFailures;
 import io.rowlock.spring.listener.Delivery.Claim;
 import java.lang.reflect.InvocationHandler;
@@ -250,7 +252,18 @@ final class InboxConsumer implements InvocationHandler {
     /** Runs the listener in the transaction that takes the current record. Throws only if the record may be at fault. */
     void process(Runnable listener) {
         InboxRecord record = Objects.requireNonNull(claim());
-        Delivery delivery = transaction.deliver(1, () -> take(record), listener);
+        AtomicBoolean isOutdated = new AtomicBoolean();
+        Delivery delivery = transaction.deliver(
+                1,
+                () -> {
+                    Claim claim = take(record);
+                    Original original = record.original(inbox);
+                    isOutdated.set(claim == Claim.NEW
+                            && original != null
+                            && !store.run(session -> Rewinds.admitsCopy(session, inbox.group(), original)));
+                    return isOutdated.get() ? Claim.PROCESSED : claim;
+                },
+                listener);
         switch (delivery.outcome(SqlFailures::isTransient)) {
             case COMMITTED -> {
                 if (delivery.hasThrown()) {
@@ -261,7 +274,9 @@ final class InboxConsumer implements InvocationHandler {
                 }
             }
             case PROCESSED, PARTLY_PROCESSED -> {
-                // Another worker has taken or tried the record.
+                // Another worker has taken or tried the record. Or a replay has outdated it, and the container's commit
+                // takes it.
+                current = isOutdated.get() ? record : null;
             }
             // The container's commit takes it.
             case DROPPED -> current = record;

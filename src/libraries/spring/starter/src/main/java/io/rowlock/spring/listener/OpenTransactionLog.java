@@ -1,11 +1,9 @@
 package io.rowlock.spring.listener;
 
-import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -13,7 +11,6 @@ import java.util.concurrent.TimeUnit;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.clients.admin.ListTransactionsOptions;
 import org.apache.kafka.clients.admin.TransactionListing;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
@@ -33,12 +30,11 @@ final class OpenTransactionLog implements AutoCloseable {
 
     private record Open(TopicPartition partition, long producerId, long firstOffset) {}
 
-    /** By the settings that select a cluster and a user. */
-    private final Map<Map<String, Object>, Admin> admins = new ConcurrentHashMap<>();
-
+    private final AdminClients admins;
     private final ScheduledExecutorService checks;
 
-    OpenTransactionLog() {
+    OpenTransactionLog(AdminClients admins) {
+        this.admins = admins;
         CustomizableThreadFactory threads = new CustomizableThreadFactory("rowlock-transaction-watch-");
         threads.setDaemon(true);
         checks = Executors.newSingleThreadScheduledExecutor(threads);
@@ -59,7 +55,7 @@ final class OpenTransactionLog implements AutoCloseable {
             if (!container.isRunning() || assigned == null || assigned.isEmpty()) {
                 return;
             }
-            Admin admin = admin(settings);
+            Admin admin = admins.of(settings);
             List<Open> open = openTransactions(admin, List.copyOf(assigned));
             sightings.keySet().retainAll(open);
             for (Open each : open) {
@@ -74,13 +70,6 @@ final class OpenTransactionLog implements AutoCloseable {
         } catch (ExecutionException | RuntimeException e) {
             LOG.debug("Cannot list the open transactions for listener " + container.getListenerId(), e);
         }
-    }
-
-    private Admin admin(Map<String, Object> consumerSettings) {
-        Map<String, Object> settings = TopicIds.adminSettings(consumerSettings);
-        Map<String, Object> key = new HashMap<>(settings);
-        key.keySet().retainAll(AdminClientConfig.configNames());
-        return admins.computeIfAbsent(key, any -> Admin.create(settings));
     }
 
     private static List<Open> openTransactions(Admin admin, List<TopicPartition> partitions)
@@ -107,6 +96,5 @@ final class OpenTransactionLog implements AutoCloseable {
     @Override
     public void close() {
         checks.shutdownNow();
-        admins.values().forEach(admin -> admin.close(Duration.ZERO));
     }
 }

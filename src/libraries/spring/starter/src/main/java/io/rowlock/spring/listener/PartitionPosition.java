@@ -4,7 +4,9 @@ import io.rowlock.positions.EpochFloor;
 import io.rowlock.positions.PositionKey;
 import io.rowlock.positions.Positions;
 import io.rowlock.positions.Positions.RecordId;
+import io.rowlock.positions.Replay;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -26,6 +28,8 @@ final class PartitionPosition {
     private long isolated = NONE;
     private long firstSuspect = NONE;
     private long lastSuspect = NONE;
+    private long failed = NONE;
+    private Replay replay = Replay.NONE;
     private int failures;
     private @Nullable EpochFloor epochs;
     private boolean belongsToOtherTopic;
@@ -62,7 +66,8 @@ final class PartitionPosition {
         return topicId != null && !topicId.equals(currentTopicId);
     }
 
-    void loaded(PositionKey key, OffsetAndMetadata start, UUID currentTopicId) {
+    void loaded(PositionKey key, OffsetAndMetadata start, UUID currentTopicId, Replay running) {
+        replay = running;
         epochs = new EpochFloor(key, start.offset(), start.leaderEpoch().orElse(-1));
         topicId = currentTopicId;
         position = start;
@@ -91,6 +96,21 @@ final class PartitionPosition {
         }
         position = PositionStore.position(offset + 1, leaderEpoch);
         return true;
+    }
+
+    /** Whether the record's outgoing records were sent before a rewind. */
+    boolean hasSent(long offset) {
+        return replay.hasSent(offset);
+    }
+
+    /** Notes that the error handler receives this record. */
+    void failed(long offset) {
+        failed = offset;
+    }
+
+    /** Returns the record that the error handler has recovered, if the position passes one on its way to {@code last}. */
+    OptionalLong recoveredUpTo(long last) {
+        return offset() <= failed && failed <= last ? OptionalLong.of(failed) : OptionalLong.empty();
     }
 
     void suspect(long first, long last) {

@@ -1,6 +1,7 @@
 package io.rowlock.spring.listener;
 
 import io.rowlock.positions.GroupLimit;
+import io.rowlock.positions.RedriveTopics;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
@@ -133,10 +134,29 @@ final class PositionedConsumer<K, V> implements InvocationHandler {
                 admitted.put(id, records);
             }
         }
-        Map<TopicPartition, List<ConsumerRecord<K, V>>> batch = upToIsolatedRecord(admitted);
+        Map<TopicPartition, List<ConsumerRecord<K, V>>> batch = upToIsolatedRecord(forOneTransaction(admitted));
         admitted.forEach((id, records) ->
                 take(id, records, batch.getOrDefault(id, List.of()).size()));
         return batch.values().stream().mapToInt(List::size).sum() == fetched.count() ? fetched : Batches.of(batch);
+    }
+
+    /** Returns the leading records that a replay treats like the first one. A redriven record is always alone. */
+    private Map<TopicPartition, List<ConsumerRecord<K, V>>> forOneTransaction(
+            Map<TopicPartition, List<ConsumerRecord<K, V>>> all) {
+        boolean isReplay = all.values().stream().anyMatch(records -> positions.hasSent(records.get(0)));
+        Map<TopicPartition, List<ConsumerRecord<K, V>>> alike = new HashMap<>();
+        for (Map.Entry<TopicPartition, List<ConsumerRecord<K, V>>> each : all.entrySet()) {
+            if (each.getKey().topic().startsWith(RedriveTopics.PREFIX)) {
+                return Map.of(each.getKey(), each.getValue().subList(0, 1));
+            }
+            List<ConsumerRecord<K, V>> leading = each.getValue().stream()
+                    .takeWhile(record -> positions.hasSent(record) == isReplay)
+                    .toList();
+            if (!leading.isEmpty()) {
+                alike.put(each.getKey(), leading);
+            }
+        }
+        return alike;
     }
 
     /** Returns an isolated record alone, or first the records before it. Without such a record, returns all. */

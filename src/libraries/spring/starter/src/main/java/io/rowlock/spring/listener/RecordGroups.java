@@ -129,7 +129,7 @@ final class RecordGroups {
         TransactionStatus status = null;
         try {
             status = transaction.begin();
-            if (advance(first, position(first).offset())) {
+            if (advance(first, position(first).offset()) && positions.admit(first)) {
                 return new Group(status, first);
             }
         } catch (RuntimeException e) {

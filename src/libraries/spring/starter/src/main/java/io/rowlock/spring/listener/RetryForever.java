@@ -27,8 +27,15 @@ final class RetryForever implements RetryListener {
 
     private RetryForever() {}
 
+    /** Its class tells it from an application's handler. */
+    static final class Handler extends DefaultErrorHandler {
+        private Handler(BackOff backOff) {
+            super(backOff);
+        }
+    }
+
     static DefaultErrorHandler handler() {
-        return withoutLimit(DefaultErrorHandler::new);
+        return withoutLimit(Handler::new);
     }
 
     /** With Kafka transactions, a processor has the handler's job. The container does not reveal whether the application has set it. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rowlock.embedded.EmbeddedBroker;
 import io.rowlock.testkit.tier.SafetyTier;
 import io.rowlock.testkit.wait.Wait;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -257,6 +258,60 @@ class ExactlyOnceListenerTest {
         send("reset", "z");
 
         assertBookedOnce("reset", 3, "a", "b", "b", "a", "b", "z");
+    }
+
+    @Test
+    void aRewindRebuildsATableWithoutSendingAgain() {
+        for (String id : List.of("rewound", "rewound-batch")) {
+            send(id, "a", "b", "fails once");
+            container(id).start();
+            awaitCommitted(id, 3);
+            String rewind = "SELECT rowlock.rewind('%1$s', '%1$s'); DELETE FROM booked WHERE value LIKE '%1$s %%'"
+                    .formatted(id);
+
+            jdbc.execute(rewind);
+            Wait.until("the idle partition is replayed", () -> position(id).equals(List.of(3L)));
+            jdbc.execute(rewind);
+            send(id, "z");
+
+            assertBookedOnce(id, 4, "a", "b", "fails once", "z");
+            container(id).stop();
+        }
+    }
+
+    /** It writes the copies as a redrive does. The replay has processed the original of the first. */
+    @Test
+    void aListenerReadsItsRedriveTopic() {
+        send("redriven", "fails once", "a");
+        container("redriven").start();
+        awaitCommitted("redriven", 2);
+        jdbc.execute("SELECT rowlock.rewind('redriven', 'redriven'); DELETE FROM booked WHERE value LIKE 'redriven %'");
+        send("redriven", "later fails once");
+        awaitCommitted("redriven", 3);
+
+        broker.createTopic("redrive.redriven.redriven", 1);
+        Map.of(0, "fails once", 2, "later fails once").entrySet().stream()
+                .sorted(Map.Entry.comparingByKey())
+                .forEach(letter -> {
+                    ProducerRecord<String, String> copy =
+                            new ProducerRecord<>("redrive.redriven.redriven", "redriven " + letter.getValue());
+                    Map.of("topic", "redriven", "partition", 0, "offset", letter.getKey())
+                            .forEach((name, value) -> copy.headers()
+                                    .add("redrive-" + name, value.toString().getBytes(StandardCharsets.UTF_8)));
+                    kafka.send(copy).join();
+                });
+        Wait.until("both copies are passed", () -> position("redriven").contains(2L));
+        send("redriven", "z");
+        awaitCommitted("redriven", 4);
+
+        assertThat(jdbc.queryForList(
+                        "SELECT value FROM booked WHERE value LIKE 'redriven %' ORDER BY id", String.class))
+                .containsExactly("redriven fails once", "redriven a", "redriven later fails once", "redriven z");
+        assertThat(TestApplication.readUntil(broker, "receipts", "redriven z"::equals))
+                .extracting(ConsumerRecord::value)
+                .filteredOn(value -> value.startsWith("redriven "))
+                .containsExactly("redriven a", "redriven fails once", "redriven later fails once", "redriven z");
+        container("redriven").stop();
     }
 
     @Test

@@ -65,6 +65,13 @@ class Listeners {
             containerFactory = "deadLetters",
             autoStartup = "false",
             properties = "rowlock.records-per-transaction=16")
+    @KafkaListener(
+            id = "rewound",
+            topics = "rewound",
+            containerFactory = "deadLetters",
+            autoStartup = "false",
+            properties = "rowlock.records-per-transaction=16")
+    @KafkaListener(id = "redriven", topics = "redriven", containerFactory = "deadLetters", autoStartup = "false")
     @KafkaListener(id = "outage", topics = "outage", containerFactory = "deadLetters")
     @Transactional
     public void one(String value) throws IOException {
@@ -73,6 +80,7 @@ class Listeners {
         }
     }
 
+    @KafkaListener(id = "rewound-batch", topics = "rewound-batch", batch = "true", autoStartup = "false")
     @KafkaListener(id = "batch", topics = "batch", batch = "true")
     @KafkaListener(
             id = "split",

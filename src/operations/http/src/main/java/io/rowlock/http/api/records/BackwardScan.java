@@ -1,7 +1,8 @@
 package io.rowlock.http.api.records;
 
+import io.rowlock.admin.Deadline;
+import io.rowlock.admin.records.RecordScanner;
 import io.rowlock.client.IncomingRecord;
-import io.rowlock.http.api.request.Deadline;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;

@@ -1,9 +1,10 @@
 package io.rowlock.http.api.records;
 
+import io.rowlock.admin.Deadline;
 import io.rowlock.admin.Position;
 import io.rowlock.admin.json.Schema;
+import io.rowlock.admin.records.RecordScanner;
 import io.rowlock.http.api.request.Call;
-import io.rowlock.http.api.request.Deadline;
 import io.rowlock.http.api.request.Parameter;
 import java.time.Duration;
 import java.util.List;

@@ -1,18 +1,15 @@
 package io.rowlock.http.api.records;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
 import io.rowlock.admin.AdminErrors;
 import io.rowlock.admin.CommandException;
+import io.rowlock.admin.records.RecordBatches;
 import io.rowlock.client.OutgoingRecord;
 import io.rowlock.client.TopicPartition;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.ProduceResponse.PartitionProduceResponse;
 import io.rowlock.protocol.record.CompressionType;
 import io.rowlock.protocol.record.RecordBatchBuilder;
-import io.rowlock.protocol.record.RecordReader;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -29,13 +26,6 @@ final class PartitionWrite {
 
     private static final int CACHED_BATCHES = 5;
 
-    /** One record, or the size of the batch, causes these errors. The halves of such a batch are sent separately. */
-    static final Set<ErrorCode> RECORD_ERRORS = Set.of(
-            ErrorCode.MESSAGE_TOO_LARGE,
-            ErrorCode.RECORD_LIST_TOO_LARGE,
-            ErrorCode.INVALID_RECORD,
-            ErrorCode.INVALID_TIMESTAMP);
-
     /** The leader has appended the batch, but its followers have not confirmed it. */
     private static final Set<ErrorCode> APPENDED =
             Set.of(ErrorCode.REQUEST_TIMED_OUT, ErrorCode.NOT_ENOUGH_REPLICAS_AFTER_APPEND);
@@ -48,8 +38,6 @@ final class PartitionWrite {
     enum Rejection {
         /** The record fails, and the next ones are sent. */
         SKIP,
-        /** A record that is too large is sent again with compression. Otherwise like {@link #SKIP}. */
-        COMPRESS_OR_SKIP,
         /** The next records fail too. Each record's sequence is then its position, whichever records a repeat finds invalid. */
         STOP
     }
@@ -79,7 +67,6 @@ final class PartitionWrite {
 
     private @Nullable BatchProducer producer;
     private int sequence;
-    private boolean compress;
 
     /** The failure that left the outcome of the current batch unknown. */
     private @Nullable CommandException doubt;
@@ -125,29 +112,15 @@ final class PartitionWrite {
     }
 
     ByteBuf encodeBatch() {
-        RecordBatchBuilder builder = new RecordBatchBuilder(compress ? CompressionType.GZIP : CompressionType.NONE);
+        RecordBatchBuilder builder = new RecordBatchBuilder(CompressionType.NONE);
         if (producer == null) {
             producer = epochs.get();
         }
         if (!producer.equals(BatchProducer.NONE)) {
             builder.producer(producer.id(), producer.epoch(), sequence);
         }
-        long now = System.currentTimeMillis();
-        for (OutgoingRecord record : records.subList(results.size(), results.size() + unsentBatchSizes.getFirst())) {
-            builder.add(
-                    Objects.requireNonNullElse(record.timestampMillis(), now),
-                    wrap(record.key()),
-                    wrap(record.value()),
-                    record.headers().stream()
-                            .map(header -> new RecordReader.Header(
-                                    Unpooled.wrappedBuffer(header.name().getBytes(UTF_8)), wrap(header.value())))
-                            .toList());
-        }
-        return builder.build();
-    }
-
-    private static @Nullable ByteBuf wrap(byte @Nullable [] bytes) {
-        return bytes == null ? null : Unpooled.wrappedBuffer(bytes);
+        return RecordBatches.build(
+                builder, records.subList(results.size(), results.size() + unsentBatchSizes.getFirst()));
     }
 
     /** Returns the failure if the batch must wait for a retry. */
@@ -172,8 +145,8 @@ final class PartitionWrite {
             }
         } else if (error == ErrorCode.INVALID_PRODUCER_EPOCH) {
             abandon(conflict(error, "the producer has already written to it with a higher sequence"));
-        } else if (RECORD_ERRORS.contains(error)) {
-            onRecordError(error, failure);
+        } else if (RecordBatches.RECORD_ERRORS.contains(error)) {
+            onRecordError(failure);
         } else if (APPENDED.contains(error)) {
             appended = failure;
             return onUnknownOutcome(failure);
@@ -202,7 +175,7 @@ final class PartitionWrite {
         return failure;
     }
 
-    private void onRecordError(ErrorCode error, CommandException failure) {
+    private void onRecordError(CommandException failure) {
         int size = unsentBatchSizes.getFirst();
         if (doubt != null) {
             // The batch may have been valid, and written, at an earlier attempt. Its parts would then be written again.
@@ -211,8 +184,6 @@ final class PartitionWrite {
             unsentBatchSizes.removeFirst();
             unsentBatchSizes.addFirst(size - size / 2);
             unsentBatchSizes.addFirst(size / 2);
-        } else if (rejection == Rejection.COMPRESS_OR_SKIP && error == ErrorCode.MESSAGE_TOO_LARGE && !compress) {
-            compress = true;
         } else if (rejection == Rejection.STOP) {
             finishBatch(null, failure);
             abandon(conflict(ErrorCode.OPERATION_NOT_ATTEMPTED, "it rejected an earlier record of this request"));
@@ -231,7 +202,6 @@ final class PartitionWrite {
             results.add(new Result(id.partition(), baseOffset == null ? null : baseOffset + i, failure));
         }
         sequence += size;
-        compress = false;
         doubt = null;
         appended = null;
     }

@@ -1,13 +1,14 @@
 package io.rowlock.http.api.records;
 
 import io.rowlock.admin.CommandException;
+import io.rowlock.admin.Deadline;
 import io.rowlock.admin.GroupDescription;
 import io.rowlock.admin.Offsets;
 import io.rowlock.admin.Topics;
+import io.rowlock.admin.records.RecordScanner;
 import io.rowlock.client.TopicPartition;
 import io.rowlock.http.HttpProblem;
 import io.rowlock.http.api.request.Call;
-import io.rowlock.http.api.request.Deadline;
 import io.rowlock.protocol.acl.AclOperation;
 import java.time.Duration;
 import java.util.HashMap;
@@ -61,7 +62,7 @@ public final class RecordAges {
     }
 
     private void read(String topic, Map<Integer, Offsets.Range> ranges, Map<TopicPartition, Long> ages) {
-        RecordScanner scan = new RecordScanner(call, topic, false);
+        RecordScanner scan = call.scanner(topic, false);
         Topics.select(topic, scan.partitions(), List.copyOf(ranges.keySet()));
         scan.sample();
         ranges.forEach((partition, range) -> scan.read(partition, range.start(), range.end()));

@@ -1,5 +1,6 @@
 package io.rowlock.http.api.records;
 
+import io.rowlock.admin.redrive.DeadLetter;
 import io.rowlock.client.IncomingRecord;
 import io.rowlock.client.RecordHeader;
 import io.rowlock.http.api.request.Call;

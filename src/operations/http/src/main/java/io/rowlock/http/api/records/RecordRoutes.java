@@ -1,33 +1,17 @@
 package io.rowlock.http.api.records;
 
-import io.rowlock.admin.json.Input;
-import io.rowlock.admin.json.Schema;
 import io.rowlock.http.api.request.Call;
 import io.rowlock.http.api.request.EventStreams;
 import io.rowlock.http.api.request.OperationGroup;
 import io.rowlock.http.api.request.Parameter;
-import io.rowlock.http.api.request.Problems;
 import io.rowlock.http.api.request.Routes;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** The operations on a topic's records. */
 public final class RecordRoutes {
 
     private static final Parameter<Integer> PARTITION = Parameter.integer("partition", 0, Integer.MAX_VALUE, "");
     private static final Parameter<Long> OFFSET = Parameter.offset("offset", "");
-
-    @Schema(name = "Redrive", value = "Either all, or partition and offset.")
-    record RedriveRequest(
-            @Input boolean all,
-
-            @Schema("With all, the end offsets from an earlier response. Default is the current end offsets.")
-            @Input(maxLength = 1 << 20)
-            @Nullable
-            String until,
-
-            @Input(min = 0) @Nullable Integer partition,
-            @Input(min = 0) @Nullable Long offset) {}
 
     private final RecordDecoder decoder;
     private final TopicCreations creations;
@@ -57,16 +41,7 @@ public final class RecordRoutes {
                 .parameters(PARTITION, OFFSET, Selection.ISOLATION)
                 .large()
                 .returns(ShownRecord.class, "The record.", this::single);
-        api.post("/topics/{topic}/redrive", "redrive", "Send dead letters back to their source topics")
-                .description("""
-                        Copies key, value and headers to the source partition, without the dead-letter headers. The dead letters stay in their topic.
-
-                        `all` stores its progress as the offsets of the group `rowlock-redrive.<topic>`, so a later call sends only newer dead letters.
-                        A call works for about 5 seconds. While `complete` is false, repeat it with the response's `until`.
-                        It stops at the first failure, and the next call continues there. The status is 409 while another `all` runs on any node.
-                        """)
-                .accepts(RedriveRequest.class)
-                .returns(200, Redrive.RedriveResult.class, "The counts of this call.", this::redrive);
+        new RedriveRoutes(creations).register(api);
         registerStreams(api, tails, searches);
     }
 
@@ -119,23 +94,7 @@ public final class RecordRoutes {
         int partition = call.parameters().get(PARTITION);
         long offset = call.parameters().get(OFFSET);
         return json(call)
-                .single(new RecordScanner(call, topic, Selection.isCommitted(call.parameters()))
+                .single(call.scanner(topic, Selection.isCommitted(call.parameters()))
                         .require(partition, offset));
-    }
-
-    private Redrive.RedriveResult redrive(Call call, RedriveRequest body) {
-        if (body.all() == (body.partition() != null || body.offset() != null)
-                || (!body.all() && body.until() != null)) {
-            throw Problems.invalid(
-                    "Give either the field all, perhaps with until, or the fields partition and offset.");
-        }
-        Redrive redrive = new Redrive(call, producers, creations);
-        if (body.all()) {
-            return redrive.all(body.until() == null ? null : Cursor.parse(body.until()));
-        }
-        if (body.partition() == null || body.offset() == null) {
-            throw Problems.invalid("The field " + (body.partition() == null ? "partition" : "offset") + " is missing.");
-        }
-        return redrive.one(body.partition(), body.offset());
     }
 }

@@ -2,6 +2,7 @@ package io.rowlock.http.api.records;
 
 import io.rowlock.admin.AdminSession;
 import io.rowlock.admin.CommandException;
+import io.rowlock.admin.Deadline;
 import io.rowlock.admin.Topics;
 import io.rowlock.client.OutgoingRecord;
 import io.rowlock.client.Producer;
@@ -9,7 +10,6 @@ import io.rowlock.client.TopicPartition;
 import io.rowlock.http.api.records.PartitionWrite.Rejection;
 import io.rowlock.http.api.records.PartitionWrite.Result;
 import io.rowlock.http.api.request.Call;
-import io.rowlock.http.api.request.Deadline;
 import io.rowlock.protocol.BufferRecords;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.acl.AclOperation;

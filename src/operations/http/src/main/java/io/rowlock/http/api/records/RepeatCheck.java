@@ -1,6 +1,7 @@
 package io.rowlock.http.api.records;
 
 import io.rowlock.admin.AdminErrors;
+import io.rowlock.admin.records.RecordScanner;
 import io.rowlock.client.IncomingRecord;
 import io.rowlock.client.OutgoingRecord;
 import io.rowlock.client.RecordHeader;
@@ -49,7 +50,7 @@ record RepeatCheck(Call call, boolean encodesKeys, boolean encodesValues) {
                         .put(result.offset(), i);
             }
         }
-        RecordScanner scan = new RecordScanner(call, topic, false);
+        RecordScanner scan = call.scanner(topic, false);
         indexes.forEach((partition, byOffset) -> scan.read(partition, byOffset.firstKey(), byOffset.lastKey() + 1));
         List<Result> checked = new ArrayList<>(results);
         while (scan.isActive()) {

@@ -1,11 +1,11 @@
 package io.rowlock.http.api.records;
 
+import io.rowlock.admin.Deadline;
 import io.rowlock.admin.Offsets;
 import io.rowlock.admin.Position;
 import io.rowlock.admin.json.Schema;
 import io.rowlock.client.IncomingRecord;
 import io.rowlock.http.api.request.Call;
-import io.rowlock.http.api.request.Deadline;
 import io.rowlock.http.api.request.EventSource;
 import io.rowlock.http.api.request.Parameter;
 import java.time.Duration;

@@ -1,5 +1,6 @@
 package io.rowlock.http.api.records;
 
+import io.rowlock.admin.records.RecordScanner;
 import java.util.Map;
 import java.util.Set;
 

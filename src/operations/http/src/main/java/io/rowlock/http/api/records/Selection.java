@@ -4,6 +4,7 @@ import io.rowlock.admin.AdminSession;
 import io.rowlock.admin.Offsets;
 import io.rowlock.admin.Position;
 import io.rowlock.admin.Topics;
+import io.rowlock.admin.records.RecordScanner;
 import io.rowlock.client.TopicPartition;
 import io.rowlock.http.api.request.Call;
 import io.rowlock.http.api.request.Parameter;
@@ -68,7 +69,7 @@ final class Selection {
         session = call.bestEffort();
         indexes = indexes(parameters);
         from = Objects.requireNonNullElse(parameters.find(FROM), defaultStart);
-        scan = new RecordScanner(call, call.name("topic"), isCommitted(parameters));
+        scan = call.scanner(call.name("topic"), isCommitted(parameters));
         List<Topics.Partition> all = scan.partitions();
         if (Topics.select(call.name("topic"), all, indexes).size() > PARTITIONS_MAX) {
             throw parameters.invalid("partitions", "must select at most " + PARTITIONS_MAX + " of " + all.size());

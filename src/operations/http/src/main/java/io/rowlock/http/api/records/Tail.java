@@ -2,12 +2,13 @@ package io.rowlock.http.api.records;
 
 import io.rowlock.admin.CommandException;
 import io.rowlock.admin.CommandException.Reason;
+import io.rowlock.admin.Deadline;
 import io.rowlock.admin.Position;
 import io.rowlock.admin.json.Schema;
+import io.rowlock.admin.records.RecordScanner;
 import io.rowlock.client.IncomingRecord;
 import io.rowlock.http.HttpProblem;
 import io.rowlock.http.api.request.Call;
-import io.rowlock.http.api.request.Deadline;
 import io.rowlock.http.api.request.EventSource;
 import java.time.Duration;
 import java.util.List;

@@ -5,6 +5,7 @@ import io.rowlock.admin.AdminErrors;
 import io.rowlock.admin.AdminSession;
 import io.rowlock.admin.CommandException;
 import io.rowlock.admin.CommandException.Reason;
+import io.rowlock.admin.records.RecordScanner;
 import io.rowlock.broker.gateway.Caller;
 import io.rowlock.broker.gateway.RequestGateway;
 import io.rowlock.http.Callers;
@@ -117,6 +118,13 @@ public final class Call {
             }
             throw e;
         }
+    }
+
+    /** Fails if the topic does not exist, or the user may not read it. */
+    public RecordScanner scanner(String topic, boolean committed) {
+        RecordScanner scanner = new RecordScanner(session, bestEffort, topic, committed);
+        require(AclOperation.READ, topic);
+        return scanner;
     }
 
     public boolean mayDescribeCluster() {

@@ -1,6 +1,7 @@
 package io.rowlock.http.api.request;
 
 import io.rowlock.admin.AdminSession;
+import io.rowlock.admin.Deadline;
 import io.rowlock.broker.gateway.Caller;
 import io.rowlock.broker.gateway.NodeUnavailableException;
 import io.rowlock.broker.gateway.RequestGateway;

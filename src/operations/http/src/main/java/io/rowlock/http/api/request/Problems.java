@@ -59,6 +59,7 @@ public final class Problems {
                     TOPIC_DELETION_DISABLED,
                     UNSUPPORTED_VERSION -> 409;
             case MESSAGE_TOO_LARGE, RECORD_LIST_TOO_LARGE -> 413;
+            case CORRUPT_MESSAGE -> 422;
             case UNKNOWN_SERVER_ERROR -> 500;
             default -> 400;
         };

@@ -1,5 +1,6 @@
 package io.rowlock.http.api.resources;
 
+import io.rowlock.admin.Deadline;
 import io.rowlock.admin.GroupAdmin;
 import io.rowlock.admin.GroupDescription;
 import io.rowlock.admin.Offsets;
@@ -8,7 +9,6 @@ import io.rowlock.admin.result.GroupSummary;
 import io.rowlock.client.TopicPartition;
 import io.rowlock.http.api.records.RecordAges;
 import io.rowlock.http.api.request.Call;
-import io.rowlock.http.api.request.Deadline;
 import io.rowlock.http.api.request.Page;
 import io.rowlock.http.api.request.Parameter;
 import io.rowlock.http.api.request.PartialPage;

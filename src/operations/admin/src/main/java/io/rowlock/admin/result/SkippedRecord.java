@@ -1,4 +1,4 @@
-package io.rowlock.http.api.records;
+package io.rowlock.admin.result;
 
 import io.rowlock.admin.json.Int64;
 

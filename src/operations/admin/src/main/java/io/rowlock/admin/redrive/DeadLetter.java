@@ -1,13 +1,16 @@
-package io.rowlock.http.api.records;
+package io.rowlock.admin.redrive;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.rowlock.client.IncomingRecord;
 import io.rowlock.client.RecordHeader;
+import io.rowlock.positions.Original;
+import io.rowlock.positions.RedriveTopics;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -15,20 +18,26 @@ import org.jspecify.annotations.Nullable;
 /**
  * The origin of a record, according to the headers that a dead-letter mechanism has added.
  *
+ * @param group the group that has failed, if the letter names it
  * @param otherHeaders the headers without those of that mechanism
  */
-record DeadLetter(
+public record DeadLetter(
         String format,
         String topic,
         @Nullable Integer partition,
         @Nullable Long offset,
         @Nullable Long timestamp,
         @Nullable String reason,
+        @Nullable String group,
         List<RecordHeader> otherHeaders) {
 
     static final String SHARE_GROUP = "share-group";
 
     private static final String MESSAGING = "reactive-messaging";
+    private static final Set<String> REDRIVE_HEADERS = Set.of(
+            RedriveTopics.HEADER_PREFIX + "topic",
+            RedriveTopics.HEADER_PREFIX + "partition",
+            RedriveTopics.HEADER_PREFIX + "offset");
     private static final String RETRY = "delayed-retry-";
 
     /**
@@ -68,7 +77,7 @@ record DeadLetter(
             .collect(Collectors.toUnmodifiableMap(format -> format.origin() + "topic", format -> format));
 
     /** If several mechanisms have handled the record, the last one counts. */
-    static Optional<DeadLetter> of(IncomingRecord record) {
+    public static Optional<DeadLetter> of(IncomingRecord record) {
         List<RecordHeader> headers = record.headers();
         for (int i = headers.size() - 1; i >= 0; i--) {
             Format format = FORMATS.get(headers.get(i).name());
@@ -87,17 +96,58 @@ record DeadLetter(
                 format.name().equals(MESSAGING) && topic.matches(".*_\\d+") ? last(headers, RETRY + "topic") : null;
         String origin = retried == null ? format.origin() : RETRY;
         Long partition = number(format, last(headers, origin + "partition"));
-        byte[] reason = last(headers, format.reason());
+        String source = retried == null ? topic : new String(retried, UTF_8);
+        String reason = text(headers, format.reason());
+        String group = text(headers, format.origin() + (format.binary() ? "consumer-group" : "group"));
+        List<RecordHeader> others = headers.stream()
+                .filter(header -> format.added().stream().noneMatch(header.name()::startsWith))
+                .toList();
+        // A redriven copy that fails again still stands for its original.
+        Original first = Original.ofRedriven(source, name -> text(headers, name));
+        if (first != null) {
+            return new DeadLetter(
+                    format.name(),
+                    first.topic(),
+                    first.partition(),
+                    first.offset(),
+                    null,
+                    reason,
+                    group,
+                    others.stream().filter(header -> !isRedriveHeader(header)).toList());
+        }
         return new DeadLetter(
                 format.name(),
-                retried == null ? topic : new String(retried, UTF_8),
+                source,
                 partition == null || partition > Integer.MAX_VALUE ? null : Integer.valueOf(partition.intValue()),
                 number(format, last(headers, origin + "offset")),
                 number(format, last(headers, origin + "timestamp")),
-                reason == null ? null : new String(reason, UTF_8),
-                headers.stream()
-                        .filter(header -> format.added().stream().noneMatch(header.name()::startsWith))
-                        .toList());
+                reason,
+                group,
+                others);
+    }
+
+    /** Returns the headers that locate the original of a copy in a redrive topic. */
+    List<RecordHeader> redriveHeaders() {
+        return partition == null || offset == null
+                ? List.of()
+                : List.of(
+                        redriveHeader("topic", topic),
+                        redriveHeader("partition", partition),
+                        redriveHeader("offset", offset));
+    }
+
+    private static RecordHeader redriveHeader(String name, Object value) {
+        return new RecordHeader(
+                RedriveTopics.HEADER_PREFIX + name, value.toString().getBytes(UTF_8));
+    }
+
+    static boolean isRedriveHeader(RecordHeader header) {
+        return REDRIVE_HEADERS.contains(header.name());
+    }
+
+    private static @Nullable String text(List<RecordHeader> headers, String name) {
+        byte[] value = last(headers, name);
+        return value == null ? null : new String(value, UTF_8);
     }
 
     private static byte @Nullable [] last(List<RecordHeader> headers, String name) {

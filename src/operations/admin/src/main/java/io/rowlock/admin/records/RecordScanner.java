@@ -1,19 +1,17 @@
-package io.rowlock.http.api.records;
+package io.rowlock.admin.records;
 
 import io.netty.buffer.ByteBuf;
 import io.rowlock.admin.AdminErrors;
 import io.rowlock.admin.AdminSession;
+import io.rowlock.admin.CommandException;
+import io.rowlock.admin.Deadline;
 import io.rowlock.admin.Offsets;
 import io.rowlock.admin.Topics;
 import io.rowlock.client.IncomingRecord;
 import io.rowlock.client.TopicPartition;
 import io.rowlock.client.wire.BatchReader;
-import io.rowlock.http.HttpProblem;
-import io.rowlock.http.api.request.Call;
-import io.rowlock.http.api.request.Deadline;
 import io.rowlock.protocol.BufferRecords;
 import io.rowlock.protocol.ErrorCode;
-import io.rowlock.protocol.acl.AclOperation;
 import io.rowlock.protocol.message.FetchRequest;
 import io.rowlock.protocol.message.FetchRequest.FetchPartition;
 import io.rowlock.protocol.message.FetchRequest.FetchTopic;
@@ -37,10 +35,10 @@ import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Reads ranges of a topic's partitions with Fetch requests that do not wait for records. It follows leader changes. */
-final class RecordScanner {
+public final class RecordScanner {
 
     /** The end of a range that never ends. */
-    static final long ENDLESS = Long.MAX_VALUE;
+    public static final long ENDLESS = Long.MAX_VALUE;
 
     /** How long a scan waits for partitions that make no progress, as during a leader change. */
     private static final Duration PATIENCE = Duration.ofSeconds(2);
@@ -51,7 +49,7 @@ final class RecordScanner {
     private static final int PARTITION_BYTES_MIN = 16 << 10;
 
     /** Receives each partition's records in order. */
-    interface Visitor {
+    public interface Visitor {
         /** Returns false to leave this record and the rest of its partition to a later poll. */
         boolean accept(IncomingRecord record);
     }
@@ -71,17 +69,20 @@ final class RecordScanner {
     private boolean polledInVain;
     private boolean sampling;
 
-    /** Fails if the topic does not exist, or the user may not read it. */
-    RecordScanner(Call call, String topic, boolean committed) {
-        this.session = call.bestEffort();
+    /**
+     * Fails if the topic does not exist.
+     *
+     * @param bestEffort for the requests that the scan repeats itself
+     */
+    public RecordScanner(AdminSession patient, AdminSession bestEffort, String topic, boolean committed) {
+        this.session = bestEffort;
         this.topic = topic;
         this.committed = committed;
-        this.partitions = Topics.of(call.session(), topic);
-        call.require(AclOperation.READ, topic);
+        this.partitions = Topics.of(patient, topic);
     }
 
     /** Reads one record, if it exists and is visible. */
-    Optional<IncomingRecord> single(int partition, long offset) {
+    public Optional<IncomingRecord> single(int partition, long offset) {
         Topics.select(topic, partitions, List.of(partition));
         Offsets.Range range = awaitRanges(Set.of(partition)).get(partition);
         List<IncomingRecord> found = new ArrayList<>();
@@ -104,7 +105,7 @@ final class RecordScanner {
     }
 
     /** Like {@link #single}, but fails without a record. */
-    IncomingRecord require(int partition, long offset) {
+    public IncomingRecord require(int partition, long offset) {
         return single(partition, offset)
                 .orElseThrow(() -> AdminErrors.failure(
                         ErrorCode.OFFSET_OUT_OF_RANGE,
@@ -112,12 +113,12 @@ final class RecordScanner {
                                 + partitions.get(partition).id() + "."));
     }
 
-    List<Topics.Partition> partitions() {
+    public List<Topics.Partition> partitions() {
         return partitions;
     }
 
     /** Fails if the topic has been deleted. */
-    void refresh() {
+    public void refresh() {
         List<Topics.Partition> current = Topics.of(session, topic);
         if (!current.get(0).topicId().equals(partitions.get(0).topicId())) {
             throw AdminErrors.failure(
@@ -127,7 +128,7 @@ final class RecordScanner {
     }
 
     /** Returns the readable offsets of those partitions whose leader responds. */
-    Map<Integer, Offsets.Range> ranges(Collection<Integer> indexes) {
+    public Map<Integer, Offsets.Range> ranges(Collection<Integer> indexes) {
         Map<Integer, Offsets.Range> ranges = new TreeMap<>();
         Offsets.ranges(session, indexes.stream().map(partitions::get).toList(), committed)
                 .forEach((id, range) -> ranges.put(id.partition(), range));
@@ -135,7 +136,7 @@ final class RecordScanner {
     }
 
     /** Like {@link #ranges}, but waits for leaders that do not serve their partitions yet. */
-    Map<Integer, Offsets.Range> awaitRanges(Set<Integer> indexes) {
+    public Map<Integer, Offsets.Range> awaitRanges(Set<Integer> indexes) {
         Deadline deadline = Deadline.after(PATIENCE);
         Map<Integer, Offsets.Range> ranges = ranges(indexes);
         while (!deadline.hasPassed()) {
@@ -154,7 +155,7 @@ final class RecordScanner {
     }
 
     /** Sets the range of a partition. {@code end} is exclusive. */
-    void read(int partition, long from, long end) {
+    public void read(int partition, long from, long end) {
         positions.put(partition, from);
         patience = Deadline.after(PATIENCE);
         if (from < end) {
@@ -163,42 +164,42 @@ final class RecordScanner {
     }
 
     /** Fetches little of each partition, for a caller that needs only its first record. */
-    void sample() {
+    public void sample() {
         sampling = true;
     }
 
-    void stop(int partition) {
+    public void stop(int partition) {
         ends.remove(partition);
         failing.remove(partition);
     }
 
     /** Returns the next offset of every partition that has or had a range. */
-    SortedMap<Integer, Long> positions() {
+    public SortedMap<Integer, Long> positions() {
         return Collections.unmodifiableSortedMap(positions);
     }
 
-    Set<Integer> unfinished() {
+    public Set<Integer> unfinished() {
         return new TreeSet<>(ends.keySet());
     }
 
     /** Returns the partitions whose last fetch failed. */
-    Set<Integer> failing() {
+    public Set<Integer> failing() {
         return new TreeSet<>(failing);
     }
 
     /** Whether ranges are unfinished, and the scan has not stalled. */
-    boolean isActive() {
+    public boolean isActive() {
         return !ends.isEmpty() && !(patience.hasPassed() && polledInVain);
     }
 
-    void pollOrPause(Visitor visitor) {
+    public void pollOrPause(Visitor visitor) {
         if (!poll(visitor)) {
             AdminSession.pause(RETRY_PAUSE);
         }
     }
 
     /** Fetches once from each leader. Returns whether any partition had data. */
-    boolean poll(Visitor visitor) {
+    public boolean poll(Visitor visitor) {
         if (!failing.isEmpty()) {
             refresh();
         }
@@ -241,7 +242,7 @@ final class RecordScanner {
                         new FetchTopic().setTopicId(partitions.get(0).topicId()).setPartitions(wanted)));
     }
 
-    long position(int partition) {
+    public long position(int partition) {
         return Objects.requireNonNull(positions.get(partition));
     }
 
@@ -337,12 +338,11 @@ final class RecordScanner {
         }
     }
 
-    private HttpProblem unreadable(int partition, RecordBatch batch, String reason) {
-        return new HttpProblem(
-                        422,
-                        "Cannot read the batch at offset " + batch.baseOffset() + " of "
-                                + partitions.get(partition).id() + ": " + reason + ". Read from offset "
-                                + batch.nextOffset() + " to skip it.")
-                .with("error", ErrorCode.CORRUPT_MESSAGE.name());
+    private CommandException unreadable(int partition, RecordBatch batch, String reason) {
+        return CommandException.failed(
+                ErrorCode.CORRUPT_MESSAGE,
+                "Cannot read the batch at offset " + batch.baseOffset() + " of "
+                        + partitions.get(partition).id() + ": " + reason + ". Read from offset "
+                        + batch.nextOffset() + " to skip it.");
     }
 }

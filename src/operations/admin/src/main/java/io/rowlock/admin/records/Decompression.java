@@ -1,6 +1,6 @@
-package io.rowlock.http.api.records;
+package io.rowlock.admin.records;
 
-import io.rowlock.http.HttpProblem;
+import io.rowlock.admin.CommandException;
 import io.rowlock.protocol.record.InvalidRecordsException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
@@ -39,11 +39,14 @@ final class Decompression {
     private static void awaitTurn() {
         try {
             if (!LARGE.tryLock(WAIT_SECONDS, TimeUnit.SECONDS)) {
-                throw new HttpProblem(503, "Too many requests read large compressed batches. Try again.");
+                throw new CommandException(
+                        CommandException.Reason.UNAVAILABLE,
+                        "Too many requests read large compressed batches. Try again.",
+                        null);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new HttpProblem(503, "The node is stopping.");
+            throw CommandException.interrupted(e);
         }
     }
 }

@@ -1,4 +1,4 @@
-package io.rowlock.http.api.request;
+package io.rowlock.admin;
 
 import java.time.Duration;
 

@@ -1,0 +1,27 @@
+-- The state of rowlock.rewind. The cluster's database has these tables too. Creating them locks nothing.
+
+-- The last rewind of a partition covers the offsets from start_offset to before end_offset. Both are 0 without a rewind.
+-- log_start is the partition's first offset, as its consumer has last reported it.
+CREATE TABLE IF NOT EXISTS rowlock.position_replay (
+    group_id text,
+    topic text,
+    partition integer,
+    log_start bigint NOT NULL DEFAULT 0,
+    start_offset bigint NOT NULL DEFAULT 0,
+    end_offset bigint NOT NULL DEFAULT 0,
+    is_running boolean NOT NULL DEFAULT false,
+    sends_again boolean NOT NULL DEFAULT false,
+    PRIMARY KEY (group_id, topic, partition)
+);
+
+-- The records that a group has passed without processing them, because they became retries or dead letters.
+-- With awaits_replay, a replay delivers the record itself, so its copy is outdated. has_sent is true if it has failed only in a replay.
+CREATE TABLE IF NOT EXISTS rowlock.position_failure (
+    group_id text,
+    topic text,
+    partition integer,
+    record_offset bigint,
+    has_sent boolean NOT NULL,
+    awaits_replay boolean NOT NULL,
+    PRIMARY KEY (group_id, topic, partition, record_offset)
+);
