@@ -1,12 +1,12 @@
 package io.rowlock.connector.redrive;
 
-import io.rowlock.connector.observability.Blockage;
 import io.rowlock.client.Admin;
 import io.rowlock.connector.attribute.ConnectorAttributesIncomingConfiguration;
 import io.rowlock.connector.config.ChannelGroup;
 import io.rowlock.connector.config.ResolvedConfig;
 import io.rowlock.connector.config.TopicSelection;
 import io.rowlock.connector.incoming.Inbound;
+import io.rowlock.connector.observability.Blockage;
 import io.rowlock.connector.observability.ChannelHealth;
 import io.rowlock.connector.support.Timers;
 import io.rowlock.positions.RedriveTopics;

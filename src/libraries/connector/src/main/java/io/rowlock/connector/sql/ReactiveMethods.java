@@ -3,7 +3,6 @@ package io.rowlock.connector.sql;
 import io.rowlock.positions.SqlFailures;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.Context;
-import io.vertx.core.Vertx;
 import java.lang.reflect.Method;
 import java.sql.SQLException;
 import java.util.List;
@@ -52,13 +51,13 @@ public final class ReactiveMethods {
                         .map(outboxes::get)
                         .filter(Objects::nonNull)
                         .toList();
-        Context context = Vertx.currentContext();
+        Context context = SqlMethods.messageContext();
         Message<?> message = context == null ? null : context.getLocal(SqlMethods.MESSAGE);
         if ((message == null && senders.isEmpty()) || methods.isDirectCall(method, message)) {
             return body.call();
         }
         Supplier<Uni<Object>> work = () -> call(body).chain(result -> send(senders, message, result));
-        if (message == null) {
+        if (context == null || message == null) {
             return database.inTransaction(transaction -> work.get());
         }
         return Uni.createFrom()

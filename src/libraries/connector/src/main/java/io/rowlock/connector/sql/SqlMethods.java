@@ -2,6 +2,7 @@ package io.rowlock.connector.sql;
 
 import io.opentelemetry.context.Scope;
 import io.rowlock.connector.config.MethodChannels;
+import io.smallrye.common.vertx.VertxContext;
 import io.smallrye.reactive.messaging.GenericPayload;
 import io.smallrye.reactive.messaging.TracingMetadata;
 import io.smallrye.reactive.messaging.providers.locals.LocalContextMetadata;
@@ -106,6 +107,12 @@ public final class SqlMethods {
         return writer == null ? null : writer.write();
     }
 
+    /** Returns null unless the current context can belong to a message. Quarkus forbids local data in others, such as the in-memory connector's. */
+    static @Nullable Context messageContext() {
+        Context context = Vertx.currentContext();
+        return context != null && VertxContext.isDuplicatedContext(context) ? context : null;
+    }
+
     /** Returns null in place of a result that is in the outbox, because the runtime would send it again. */
     public static @Nullable Object aroundCall(InvocationContext invocation) throws Exception {
         Object result = invocation.proceed();
@@ -117,9 +124,9 @@ public final class SqlMethods {
 
     /** Returns null without a call of the method if its record was already processed. */
     public @Nullable Object inTransaction(SqlRuntime runtime, InvocationContext invocation) throws Exception {
-        Context context = Vertx.currentContext();
+        Context context = messageContext();
         Message<?> message = context == null ? null : context.getLocal(MESSAGE);
-        if (message == null) {
+        if (context == null || message == null) {
             return inTransaction(runtime, invocation, null);
         }
         // An intercepted method that the body calls must not take this message for its own.
