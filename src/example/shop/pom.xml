@@ -12,7 +12,7 @@
 
   <artifactId>rowlock-example-shop</artifactId>
   <name>Rowlock :: example :: shop</name>
-  <description>Takes orders over HTTP, stores each with its event in one transaction, and shows their status</description>
+  <description>Takes orders and payments over HTTP, and follows their fulfilment</description>
 
   <!-- As in a user's application, Quarkus chooses Netty. Its native build supports only that version. -->
   <dependencyManagement>
@@ -42,7 +42,15 @@
     </dependency>
     <dependency>
       <groupId>io.quarkus</groupId>
-      <artifactId>quarkus-agroal</artifactId>
+      <artifactId>quarkus-hibernate-orm-panache</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.quarkus</groupId>
+      <artifactId>quarkus-flyway</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.quarkus</groupId>
+      <artifactId>quarkus-flyway-postgresql</artifactId>
     </dependency>
     <!-- Only for the build order: Quarkus needs this module to package the application. -->
     <dependency>

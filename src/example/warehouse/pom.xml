@@ -12,7 +12,7 @@
 
   <artifactId>rowlock-example-warehouse</artifactId>
   <name>Rowlock :: example :: warehouse</name>
-  <description>Reads orders from a topic, and writes deliveries to another</description>
+  <description>Reserves, ships and releases the items of orders</description>
 
   <!-- As in a user's application, Quarkus chooses Netty. Its native build supports only that version. -->
   <dependencyManagement>
@@ -31,6 +31,22 @@
     <dependency>
       <groupId>io.rowlock</groupId>
       <artifactId>quarkus-rowlock</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.quarkus</groupId>
+      <artifactId>quarkus-jdbc-postgresql</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.quarkus</groupId>
+      <artifactId>quarkus-hibernate-orm-panache</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.quarkus</groupId>
+      <artifactId>quarkus-flyway</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.quarkus</groupId>
+      <artifactId>quarkus-flyway-postgresql</artifactId>
     </dependency>
     <!-- Only for the build order: Quarkus needs this module to package the application. -->
     <dependency>
@@ -51,6 +67,15 @@
   <build>
     <plugins>
       <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <systemPropertyVariables>
+            <java.util.logging.manager>org.jboss.logmanager.LogManager</java.util.logging.manager>
+          </systemPropertyVariables>
+        </configuration>
+      </plugin>
+      <plugin>
         <groupId>io.quarkus</groupId>
         <artifactId>quarkus-maven-plugin</artifactId>
         <extensions>true</extensions>
@@ -64,4 +89,33 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- A build with -Dquickly neither builds nor resolves these. -->
+    <profile>
+      <id>test-dependencies</id>
+      <activation>
+        <property>
+          <name>!quickly</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>io.quarkus</groupId>
+          <artifactId>quarkus-junit</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.rowlock</groupId>
+          <artifactId>rowlock-testkit</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.smallrye.reactive</groupId>
+          <artifactId>smallrye-reactive-messaging-in-memory</artifactId>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

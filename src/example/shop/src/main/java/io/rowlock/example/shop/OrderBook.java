@@ -1,55 +1,63 @@
 package io.rowlock.example.shop;
 
-import io.rowlock.connector.IncomingKafkaRecordMetadata;
 import io.rowlock.connector.Record;
-import io.smallrye.reactive.messaging.MutinyEmitter;
-import jakarta.inject.Singleton;
+import io.rowlock.connector.ScheduledDelivery;
+import io.rowlock.connector.ScheduledRecords;
+import io.rowlock.example.shop.OrderEvent.OrderExpired;
+import io.rowlock.example.shop.OrderEvent.OrderPaid;
+import io.rowlock.example.shop.OrderEvent.OrderPlaced;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.persistence.LockModeType;
 import jakarta.transaction.Transactional;
-import java.sql.SQLException;
+import java.time.Duration;
+import java.util.Locale;
+import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.eclipse.microprofile.reactive.messaging.Channel;
+import org.eclipse.microprofile.reactive.messaging.Emitter;
 import org.eclipse.microprofile.reactive.messaging.Incoming;
+import org.eclipse.microprofile.reactive.messaging.Message;
 
-/** Changes orders. Each method commits its row, the records that it sends and the position of its reply in one transaction. */
-@Singleton
+/** Changes orders. Each method commits its row and its records together. */
+@ApplicationScoped
 public class OrderBook {
 
-    private final OrderTable table;
-    private final MutinyEmitter<Record<String, Order>> orders;
-    private final MutinyEmitter<Record<String, Status>> statuses;
+    @Channel("orders")
+    Emitter<Record<String, OrderEvent>> events;
 
-    OrderBook(
-            OrderTable table,
-            @Channel("orders") MutinyEmitter<Record<String, Order>> orders,
-            @Channel("status") MutinyEmitter<Record<String, Status>> statuses) {
-        this.table = table;
-        this.orders = orders;
-        this.statuses = statuses;
-    }
+    @Inject
+    ScheduledRecords scheduled;
 
-    /** The customer is the record key, so each customer's orders are packed in sequence. */
-    @Transactional(rollbackOn = SQLException.class)
-    void place(Order order) throws SQLException {
-        table.insert(order);
-        orders.sendAndAwait(Record.of(order.customer(), order));
-        statuses.sendAndAwait(Record.of(order.id(), new Status(order, "waiting", "")));
-    }
+    @ConfigProperty(name = "shop.time-to-pay", defaultValue = "15m")
+    Duration timeToPay;
 
-    @Incoming("packed")
     @Transactional
-    void packed(Parcel parcel) throws SQLException {
-        finish(new Status(parcel.order(), "packed", parcel.grams() + " g"));
+    void place(Purchase order) {
+        order.persist();
+        events.send(Record.of(order.id, new OrderPlaced(order.id, order.item, order.count)));
+        events.send(Message.of(Record.<String, OrderEvent>of(order.id, new OrderExpired(order.id)))
+                .addMetadata(ScheduledDelivery.at(order.placed.plus(timeToPay)).withId("expire-" + order.id)));
     }
 
-    @Incoming("refused")
+    /** Returns false if the order is not reserved, or has expired. */
     @Transactional
-    void refused(Order order, IncomingKafkaRecordMetadata<String, Order> letter) throws SQLException {
-        finish(new Status(order, "refused", letter.getHeader("dead-letter-reason")));
-    }
-
-    /** The warehouse has no database and works at least once, so it can write a second reply for an order. */
-    private void finish(Status status) throws SQLException {
-        if (table.finish(status.order(), status.state())) {
-            statuses.sendAndAwait(Record.of(status.order().id(), status));
+    boolean pay(String id) {
+        Purchase order = Purchase.findById(id, LockModeType.PESSIMISTIC_WRITE);
+        if (order == null || !order.state.equals("reserved") || !scheduled.cancel("orders", "expire-" + id)) {
+            return false;
         }
+        order.state = "paid";
+        events.send(Record.of(id, new OrderPaid(id)));
+        return true;
+    }
+
+    @Incoming("fulfilment")
+    @Transactional
+    void update(StockEvent event) {
+        Purchase order = Purchase.findById(event.order(), LockModeType.PESSIMISTIC_WRITE);
+        if (order == null) {
+            throw new IllegalStateException("The order " + event.order() + " does not exist");
+        }
+        order.state = event.getClass().getSimpleName().toLowerCase(Locale.ROOT);
     }
 }

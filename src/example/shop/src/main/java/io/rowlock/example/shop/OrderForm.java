@@ -3,7 +3,6 @@ package io.rowlock.example.shop;
 import jakarta.ws.rs.BadRequestException;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
-import java.util.UUID;
 import org.jboss.resteasy.reactive.RestForm;
 
 /** The submitted order form. A missing field is null. */
@@ -15,8 +14,8 @@ public record OrderForm(
     private static final int MAX_LENGTH = 100;
 
     /** Throws an exception with the status 400 if a field is missing or invalid. */
-    Order toOrder() {
-        return new Order(UUID.randomUUID().toString(), text("customer", customer), text("item", item), number(count));
+    Purchase toOrder() {
+        return Purchase.of(text("customer", customer), text("item", item), number(count));
     }
 
     private static String text(String field, String value) {

@@ -2,63 +2,81 @@ package io.rowlock.example.shop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quarkus.narayana.jta.QuarkusTransaction;
 import io.quarkus.test.junit.QuarkusTest;
-import io.quarkus.test.junit.QuarkusTestProfile;
-import io.quarkus.test.junit.TestProfile;
+import io.rowlock.connector.ConsumerRecord;
+import io.rowlock.example.shop.OrderEvent.OrderExpired;
+import io.rowlock.example.shop.OrderEvent.OrderPaid;
+import io.rowlock.example.shop.OrderEvent.OrderPlaced;
+import io.rowlock.example.shop.StockEvent.Reserved;
 import io.rowlock.quarkus.test.RowlockCompanion;
-import io.rowlock.testkit.tier.LongTier;
-import io.rowlock.testkit.wait.Wait;
+import io.rowlock.testkit.tier.SafetyTier;
 import jakarta.inject.Inject;
-import java.sql.SQLException;
-import java.util.Map;
+import java.time.Duration;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests the shop with the broker and the database of dev mode. */
+/** Tests the shop without the warehouse. */
 @QuarkusTest
-@TestProfile(OrderBookTest.Ports.class)
-@LongTier
+@SafetyTier
 class OrderBookTest {
-
-    public static class Ports implements QuarkusTestProfile {
-        @Override
-        public Map<String, String> getConfigOverrides() {
-            return Map.of("quarkus.http.test-port", "0");
-        }
-    }
 
     @Inject
     OrderBook book;
 
     @Inject
-    RowlockCompanion companion;
+    RowlockCompanion rowlock;
+
+    @BeforeEach
+    void reset() {
+        rowlock.reset();
+    }
 
     @Test
-    void onlyCommittedOrdersAreSentAndEachFinishesOnce() throws SQLException {
-        RowlockCompanion rowlock = companion.within(Wait.TIMEOUT);
-        Order bread = new Order("1", "Ada", "bread", 2);
-        Order milk = new Order("2", "Ada", "milk", 1);
+    void anUnpaidOrderExpires() {
+        Purchase order = Purchase.of("Ada", "bread", 2);
+        book.place(order);
 
-        QuarkusTransaction.begin();
-        book.place(new Order("1", "Ada", "cheese", 1));
-        QuarkusTransaction.rollback();
-        book.place(bread);
-        book.place(milk);
+        rowlock.advanceScheduled(Duration.ofMinutes(15));
 
-        assertThat(rowlock.awaitRecords("orders", 2, Order.class))
-                .map(record -> record.value())
-                .containsExactly(bread, milk);
+        assertThat(rowlock.awaitRecords("orders", 2, OrderEvent.class))
+                .map(ConsumerRecord::value)
+                .containsExactly(new OrderPlaced(order.id, "bread", 2), new OrderExpired(order.id));
+    }
 
-        rowlock.send("packed", new Parcel(bread, 1500));
-        rowlock.send("packed", new Parcel(bread, 1500));
-        rowlock.send("packed", new Parcel(milk, 1030));
+    @Test
+    void anEventOfAnUnknownOrderFails() {
+        rowlock.send("fulfilment", "4711", new Reserved("4711"));
 
-        assertThat(rowlock.awaitRecords("status", 4, Status.class))
-                .map(record -> record.value())
-                .containsExactly(
-                        new Status(bread, "waiting", ""),
-                        new Status(milk, "waiting", ""),
-                        new Status(bread, "packed", "1500 g"),
-                        new Status(milk, "packed", "1030 g"));
+        assertThat(rowlock.awaitFailure("fulfilment")).hasMessage("The order 4711 does not exist");
+    }
+
+    @Test
+    void aPaidOrderDoesNotExpire() {
+        Purchase order = reserved();
+
+        assertThat(book.pay(order.id)).isTrue();
+
+        assertThat(rowlock.advanceScheduled(Duration.ofDays(1))).isZero();
+        assertThat(rowlock.awaitRecords("orders", 2, OrderEvent.class).get(1).value())
+                .isEqualTo(new OrderPaid(order.id));
+    }
+
+    @Test
+    void anExpiredOrderCannotBePaid() {
+        Purchase order = reserved();
+        assertThat(rowlock.advanceScheduled(Duration.ofMinutes(10))).isZero();
+        assertThat(rowlock.advanceScheduled(Duration.ofMinutes(5))).isOne();
+        rowlock.awaitRecords("orders", 2, OrderEvent.class);
+
+        assertThat(book.pay(order.id)).isFalse();
+    }
+
+    private Purchase reserved() {
+        Purchase order = Purchase.of("Ada", "milk", 1);
+        book.place(order);
+        rowlock.send("fulfilment", order.id, "{\"type\":\"SoldOut\",\"item\":\"milk\"}");
+        rowlock.send("fulfilment", order.id, new Reserved(order.id));
+        rowlock.awaitCaughtUp("shop", "fulfilment");
+        return order;
     }
 }

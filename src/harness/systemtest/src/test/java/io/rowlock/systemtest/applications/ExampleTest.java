@@ -3,13 +3,16 @@ package io.rowlock.systemtest.applications;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.rowlock.systemtest.GuideSection;
 import io.rowlock.systemtest.OutboxDatabase;
-import io.rowlock.systemtest.SharedBroker;
+import io.rowlock.systemtest.OutputOnFailure;
+import io.rowlock.systemtest.PageRun;
 import io.rowlock.systemtest.Target;
 import io.rowlock.systemtest.process.PostgresAccess;
 import io.rowlock.systemtest.process.RowlockProcess;
 import io.rowlock.systemtest.process.RunningCommand;
 import io.rowlock.systemtest.process.ServerProcess;
+import io.rowlock.systemtest.process.TestServers;
 import io.rowlock.testkit.port.FreePorts;
 import io.rowlock.testkit.project.ProjectLayout;
 import io.rowlock.testkit.tier.LongTier;
@@ -24,26 +27,49 @@ import java.net.http.HttpResponse.BodyHandler;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Tests the example's services, started as a user starts them. They share only the topics. The shops use the node's database. */
-@ExtendWith(SharedBroker.class)
+/** Follows {@code docs/get-started/order-system.md}, with the example's services as a user starts them. */
 @LongTier
 class ExampleTest {
 
+    private static final String PAGE = "get-started/order-system.md";
+
     private final HttpClient http = HttpClient.newHttpClient();
+    private final RowlockProcess node = TestServers.node("example", Map.of());
+
+    @RegisterExtension
+    final OutputOnFailure output = new OutputOnFailure(node);
+
+    @AfterEach
+    void stop() {
+        node.close();
+    }
+
+    /** Returns the options that connect a service to its database. */
+    static List<String> datasource(PostgresAccess database) {
+        return List.of(
+                // The embedded PostgreSQL's role has the name of Rowlock's schema, which would be its default.
+                "-Dquarkus.datasource.jdbc.url=" + database.url() + "?currentSchema=public",
+                // On a busy machine, loading the driver takes longer than the default of 5 s.
+                "-Dquarkus.datasource.jdbc.acquisition-timeout=2M",
+                "-Dquarkus.datasource.username=" + database.user(),
+                "-Dquarkus.datasource.password=" + database.password());
+    }
 
     /** {@code -Drowlock.systemtest.native.SERVICE=PATH} starts a native executable instead of the service's jar. */
-    private static RunningCommand start(String service, ServerProcess broker, String... options) {
+    private RunningCommand start(String service, OutboxDatabase database, String... options) {
         String executable = System.getProperty("rowlock.systemtest.native." + service);
         List<String> command = new ArrayList<>();
         command.add(
                 executable == null
                         ? ServerProcess.java()
                         : ProjectLayout.root().resolve(executable).toString());
-        command.add("-Dmp.messaging.connector.rowlock.bootstrap.servers=" + broker.bootstrap());
+        command.add("-Dkafka.bootstrap.servers=" + node.bootstrap());
+        command.addAll(datasource(database.owner()));
         command.addAll(List.of(options));
         if (executable == null) {
             command.addAll(List.of("-jar", ProjectLayout.exampleJar(service).toString()));
@@ -56,17 +82,8 @@ class ExampleTest {
         private final int port = FreePorts.take();
         private final RunningCommand process;
 
-        Shop(RowlockProcess broker) {
-            PostgresAccess database = broker.postgres();
-            process = start(
-                    "shop",
-                    broker,
-                    "-Dquarkus.http.port=" + port,
-                    "-Dquarkus.datasource.jdbc.url=" + database.url(),
-                    // On a busy machine, loading the driver takes longer than the default of 5 s.
-                    "-Dquarkus.datasource.jdbc.acquisition-timeout=2M",
-                    "-Dquarkus.datasource.username=" + database.user(),
-                    "-Dquarkus.datasource.password=" + database.password());
+        Shop(OutboxDatabase database, String timeToPay) {
+            process = start("shop", database, "-Dquarkus.http.port=" + port, "-Dshop.time-to-pay=" + timeToPay);
             Wait.until("the shop is open", this::isOpen);
         }
 
@@ -85,9 +102,18 @@ class ExampleTest {
             }
         }
 
-        void order(String customer, String item) throws IOException {
-            assertThat(send(form("count=2&customer=" + customer + "&item=" + item), BodyHandlers.ofString()))
-                    .contains(customer, item);
+        /** Returns the order's id. */
+        String order(String customer, String item, int count) throws IOException {
+            String fields = "count=" + count + "&customer=" + customer + "&item=" + item;
+            return send(form(fields), BodyHandlers.ofString()).replaceFirst(".*\"id\":\"([^\"]+)\".*", "$1");
+        }
+
+        /** Returns the status of the response. */
+        int pay(String id) throws IOException, InterruptedException {
+            HttpRequest payment = HttpRequest.newBuilder(at("/orders/" + id + "/payment"))
+                    .POST(BodyPublishers.noBody())
+                    .build();
+            return http.send(payment, BodyHandlers.discarding()).statusCode();
         }
 
         private HttpRequest.Builder form(String fields) {
@@ -113,13 +139,11 @@ class ExampleTest {
             assertThat(response.statusCode()).isEqualTo(400);
         }
 
-        /** Returns when the page has received that update about a customer's order. */
-        void awaitNews(String customer, String... words) throws IOException {
-            try (Stream<String> lines = send(HttpRequest.newBuilder(at("/news")), BodyHandlers.ofLines())) {
-                assertThat(lines.filter(line -> line.contains(customer))
-                                .anyMatch(line -> Stream.of(words).allMatch(line::contains)))
-                        .isTrue();
-            }
+        void awaitShelf(String item, int sold, int available) {
+            String row = "{\"item\": \"%s\", \"sold\": %d, \"available\": %d}".formatted(item, sold, available);
+            Wait.await("the shelf")
+                    .untilAsserted(() -> assertThat(send(HttpRequest.newBuilder(at("/shelf")), BodyHandlers.ofString()))
+                            .contains(row));
         }
 
         @Override
@@ -139,30 +163,86 @@ class ExampleTest {
         }
     }
 
+    private OutboxDatabase attach(String name) {
+        OutboxDatabase database = OutboxDatabase.create(node.postgres(), name);
+        node.set("rowlock.outbox.sources." + name + ".url", database.owner().url());
+        node.set(
+                "rowlock.outbox.sources." + name + ".username", database.owner().user());
+        node.set(
+                "rowlock.outbox.sources." + name + ".password", database.owner().password());
+        return database;
+    }
+
+    private static void awaitState(OutboxDatabase shop, String order, String state) {
+        shop.await("SELECT state FROM purchase WHERE id = '" + order + "'", state);
+    }
+
     @Test
-    void ordersWaitForAWarehouseAndEveryPageShowsTheirOutcome(ServerProcess server) throws Exception {
+    void eachOrderIsShippedOrReleasedOnce() throws Exception {
         assumeTrue(Target.current() == Target.ROWLOCK);
-        RowlockProcess broker = (RowlockProcess) server;
-        try (Shop shop = new Shop(broker)) {
-            shop.assertRejectsInvalidForms();
-            shop.order("Ada", "bread");
-            shop.order("Bob", "unicorn");
-            shop.awaitNews("Ada", "waiting");
-            try (RunningCommand warehouse = start("warehouse", broker)) {
-                shop.awaitNews("Ada", "bread", "packed", "1500 g");
-                shop.awaitNews("Bob", "refused", "there is no unicorn here");
-                warehouse.kill();
-            }
-            shop.order("Eve", "milk");
-            try (RunningCommand warehouse = start("warehouse", broker);
-                    Shop another = new Shop(broker)) {
-                another.awaitNews("Eve", "milk", "packed");
-                another.awaitNews("Bob", "refused");
-                assertThat(warehouse.isAlive()).as(warehouse::toString).isTrue();
+        PageRun.requirePsql();
+        node.start();
+        OutboxDatabase orders = attach("shop");
+        OutboxDatabase stock = attach("warehouse");
+        node.stop();
+        node.start();
+        try (PageRun page = new PageRun(node, orders.owner())) {
+            page.run(GuideSection.read(PAGE, "6. Deploy"));
+            try (Shop shop = new Shop(orders, "1h")) {
+                shop.assertRejectsInvalidForms();
+                String bread = shop.order("Ada", "bread", 2);
+                String unicorn = shop.order("Bob", "unicorn", 1);
+                assertThat(shop.pay(bread)).as("before its reservation").isEqualTo(409);
+                try (RunningCommand warehouse = start("warehouse", stock)) {
+                    awaitState(orders, bread, "reserved");
+                    awaitState(orders, unicorn, "rejected");
+                    warehouse.kill();
+                }
+                assertThat(List.of(shop.pay(bread), shop.pay(bread))).containsExactly(204, 409);
+                try (RunningCommand warehouse = start("warehouse", stock)) {
+                    awaitState(orders, bread, "shipped");
+                    shop.awaitShelf("bread", 2, 38);
+                    assertExpires(orders);
+                    shop.awaitShelf("milk", 0, 25);
+                    assertRedrives(page, shop, orders);
+
+                    orders.own("UPDATE sales SET sold = 1000");
+                    page.run(GuideSection.read(PAGE, "Rebuild a read model"));
+                    String milk = shop.order("Ada", "milk", 1);
+                    awaitState(orders, milk, "reserved");
+                    assertThat(shop.pay(milk)).isEqualTo(204);
+                    orders.await(
+                            "SELECT item || ' ' || sold FROM sales ORDER BY item", "bread 2", "cheese 10", "milk 1");
+                    assertThat(warehouse.isAlive()).as(warehouse::toString).isTrue();
+                }
             }
         }
-        assertThat(new OutboxDatabase(broker.postgres(), broker.postgres())
-                        .query("SELECT customer || ' ' || state FROM shop.orders ORDER BY customer"))
-                .containsExactly("Ada packed", "Bob refused", "Eve packed");
+    }
+
+    private void assertExpires(OutboxDatabase orders) throws Exception {
+        try (Shop impatient = new Shop(orders, "1s")) {
+            String milk = impatient.order("Eve", "milk", 3);
+            awaitState(orders, milk, "released");
+            assertThat(impatient.pay(milk)).isEqualTo(409);
+        }
+    }
+
+    /** The group of the orders would overwrite the state again if it received the copy. */
+    private void assertRedrives(PageRun page, Shop shop, OutboxDatabase orders) throws Exception {
+        orders.own("ALTER TABLE sales ADD CONSTRAINT bug CHECK (item <> 'cheese')");
+        String cheese = shop.order("Zoe", "cheese", 10);
+        awaitState(orders, cheese, "reserved");
+        assertThat(shop.pay(cheese)).isEqualTo(204);
+        awaitState(orders, cheese, "shipped");
+        assertThat(page.output("rowlock consume dead-letter-topic-sales --max-records 1"))
+                .contains(cheese);
+        orders.own(
+                "ALTER TABLE sales DROP CONSTRAINT bug",
+                "UPDATE purchase SET state = 'archived' WHERE item = 'cheese'");
+
+        page.shell(PageRun.code(GuideSection.read(PAGE, "When a method fails"), "sh"));
+
+        shop.awaitShelf("cheese", 10, 0);
+        awaitState(orders, cheese, "archived");
     }
 }

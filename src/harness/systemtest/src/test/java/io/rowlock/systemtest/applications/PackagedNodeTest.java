@@ -51,7 +51,7 @@ class PackagedNodeTest {
     private static final String GUEST = "guest";
     private static final String PASSWORD = "a-password-for-tests";
     private static final String ORDERS = "orders";
-    private static final String PACKED = "packed";
+    private static final String FULFILMENT = "fulfilment";
     private static final String GROUP = "audit";
     private static final int BURST = 100;
 
@@ -76,7 +76,7 @@ class PackagedNodeTest {
     }
 
     @Test
-    void everyAcknowledgedOrderSurvivesAKillAndIsPacked() {
+    void everyAcknowledgedOrderSurvivesAKillAndIsAnswered() {
         assumeTrue(Target.current() == Target.ROWLOCK);
         node.start();
         createTopicsAndRights();
@@ -88,7 +88,7 @@ class PackagedNodeTest {
                 Producer<byte[], byte[]> producer = Clients.producer(node, queueing)) {
             long committed = commitFirstBurst(producer);
             abortAndCommitATransaction();
-            awaitPacked(warehouse, sent.stream().map(Sent::order).toList());
+            awaitAnswered(warehouse, sent.stream().map(Sent::order).toList());
 
             sendBurst(producer);
             node.kill();
@@ -105,7 +105,7 @@ class PackagedNodeTest {
             try (Consumer<byte[], byte[]> member = member()) {
                 assertThat(Clients.pollCount(member, 1).get(0).offset()).isEqualTo(committed);
             }
-            awaitPacked(warehouse, orders);
+            awaitAnswered(warehouse, orders);
         }
     }
 
@@ -122,14 +122,15 @@ class PackagedNodeTest {
 
     private void createTopicsAndRights() {
         try (Admin admin = Admin.create(login(ADMIN, Map.of("bootstrap.servers", node.bootstrap())))) {
-            Clients.done(
-                    admin.createTopics(List.of(new NewTopic(ORDERS, 1, (short) 1), new NewTopic(PACKED, 1, (short) 1)))
-                            .all());
+            Clients.done(admin.createTopics(
+                            List.of(new NewTopic(ORDERS, 1, (short) 1), new NewTopic(FULFILMENT, 1, (short) 1)))
+                    .all());
             Rights.createUser(admin, GUEST, PASSWORD);
             Rights.grant(
                     admin,
                     List.of(
-                            Rights.allow(node.postgres().user(), AclOperation.WRITE, ResourceType.TOPIC, ORDERS),
+                            Rights.allow(node.postgres().user(), AclOperation.ALL, ResourceType.TOPIC, "*"),
+                            Rights.allow(node.postgres().user(), AclOperation.READ, ResourceType.GROUP, "warehouse"),
                             // An idempotent producer gets no producer id unless it may write to some topic.
                             Rights.allow(GUEST, AclOperation.WRITE, ResourceType.TOPIC, "guestbook")));
         }
@@ -139,12 +140,13 @@ class PackagedNodeTest {
         List<String> command = new ArrayList<>(ShortLivedJvm.command());
         login(ADMIN, Map.of("bootstrap.servers", node.bootstrap()))
                 .forEach((name, value) -> command.add("-Dmp.messaging.connector.rowlock." + name + "=" + value));
+        command.addAll(ExampleTest.datasource(node.postgres()));
         command.addAll(List.of("-jar", ProjectLayout.exampleJar("warehouse").toString()));
         return RunningCommand.start(command);
     }
 
     private static String order(String id) {
-        return "{\"id\":\"" + id + "\",\"customer\":\"ada\",\"item\":\"bread\",\"count\":2}";
+        return "{\"type\":\"OrderPlaced\",\"order\":\"" + id + "\",\"item\":\"unicorn\",\"count\":2}";
     }
 
     private static Sent send(Producer<byte[], byte[]> producer, String id) {
@@ -210,17 +212,16 @@ class PackagedNodeTest {
         }
     }
 
-    /** The warehouse has a plain channel, which may pack an order twice. */
-    private void awaitPacked(RunningCommand warehouse, List<String> orders) {
-        List<String> parcels = orders.stream()
-                .map(order -> "{\"order\":" + order + ",\"grams\":1500}")
+    private void awaitAnswered(RunningCommand warehouse, List<String> orders) {
+        List<String> rejections = orders.stream()
+                .map(order -> order.replace("OrderPlaced", "Rejected").replaceFirst(",\"item\".*", "}"))
                 .toList();
-        Wait.await("every order is packed")
+        Wait.await("every order has one answer")
                 .pollInterval(Duration.ofMillis(300))
-                .untilAsserted(() -> assertThat(read(PACKED))
+                .untilAsserted(() -> assertThat(read(FULFILMENT))
                         .map(record -> new String(record.value(), UTF_8))
                         .as(warehouse::toString)
-                        .containsAll(parcels));
+                        .containsExactlyInAnyOrderElementsOf(rejections));
     }
 
     private List<ConsumerRecord<byte[], byte[]>> read(String topic) {

@@ -1,4 +1,0 @@
-package io.rowlock.example.warehouse;
-
-/** A packed order. */
-record Parcel(Order order, int grams) {}
