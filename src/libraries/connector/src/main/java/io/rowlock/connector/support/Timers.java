@@ -10,7 +10,8 @@ import java.util.concurrent.TimeUnit;
  */
 public final class Timers {
 
-    private static final int IDLE_SECONDS = 30;
+    /** Until the thread has ended, it keeps the classes of an application that a server has undeployed. */
+    private static final int IDLE_SECONDS = 1;
 
     /** Tasks must not block. The thread is a daemon, and ends when no task is scheduled. */
     public static final ScheduledExecutorService SCHEDULER = create();
