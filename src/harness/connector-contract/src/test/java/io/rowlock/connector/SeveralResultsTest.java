@@ -9,12 +9,19 @@ import io.rowlock.embedded.EmbeddedBroker;
 import io.rowlock.embedded.junit.WithRowlock;
 import io.rowlock.testkit.wait.Wait;
 import io.smallrye.mutiny.Multi;
+import io.smallrye.reactive.messaging.connector.OutboundConnector;
+import io.smallrye.reactive.messaging.providers.helpers.MultiUtils;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Flow;
+import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.reactive.messaging.Incoming;
+import org.eclipse.microprofile.reactive.messaging.Message;
 import org.eclipse.microprofile.reactive.messaging.Outgoing;
+import org.eclipse.microprofile.reactive.messaging.spi.Connector;
 import org.junit.jupiter.api.Test;
 
 /** A result that stands for several records, or for none, on a channel without an outbox. */
@@ -91,6 +98,38 @@ class SeveralResultsTest {
 
         try (Application application = start(broker, "value.serializer", Joining.class.getName())) {
             assertThat(topics.readValues("out", 1)).containsExactly("a+b");
+        }
+    }
+
+    /** Has the name of the connector with which SmallRye's guide tests a method. */
+    @ApplicationScoped
+    @Connector("smallrye-in-memory")
+    static class InMemory implements OutboundConnector {
+        private final List<Object> received = new CopyOnWriteArrayList<>();
+
+        List<Object> received() {
+            return received;
+        }
+
+        @Override
+        public Flow.Subscriber<? extends Message<?>> getSubscriber(Config config) {
+            return MultiUtils.<Message<?>, Message<?>>via(
+                    messages -> messages.invoke(message -> received.add(message.getPayload())));
+        }
+    }
+
+    @Test
+    void anInMemorySinkReceivesTheElements(EmbeddedBroker broker) {
+        new Topics(broker).write("topic", "a b");
+        Map<String, String> config = IncomingConfig.ofRowlock(broker);
+        config.put("mp.messaging.outgoing.out.connector", "smallrye-in-memory");
+        config.put("mp.messaging.outgoing.out.split-results", "true");
+
+        try (Application application = Application.start(config, Words.class, InMemory.class)) {
+            Wait.await("both words")
+                    .untilAsserted(
+                            () -> assertThat(application.bean(InMemory.class).received())
+                                    .containsExactly("a", "b"));
         }
     }
 

@@ -46,9 +46,12 @@ record JsonCheck(BeanManager beans) {
                         .getOrDefault(part + ".deserializer", Decoder.JSON_PREFIX)
                         .strip()
                         .startsWith(Decoder.JSON_PREFIX));
-        DeclaredTypes declared = DeclaredTypes.incoming(
-                new ChannelSignatures(beans), channel, Boolean.parseBoolean(attributes.get("batch")));
-        checkTypes(channel, declared.readAsJson(true, attributes), true, json);
+        ChannelSignatures signatures = new ChannelSignatures(beans);
+        DeclaredTypes declared =
+                DeclaredTypes.incoming(signatures, channel, Boolean.parseBoolean(attributes.get("batch")));
+        if (signatures.extractor(channel) == null) {
+            checkTypes(channel, declared.readAsJson(true, attributes), true, json);
+        }
         if (attributes.containsKey("value.deserializer") || !hasOwnConverter()) {
             checkTypes(channel, declared.readAsJson(false, attributes), true, json);
         }

@@ -6,6 +6,7 @@ import io.rowlock.connector.serde.PayloadClasses;
 import io.rowlock.connector.serde.SealedTypes;
 import io.rowlock.connector.serde.UserClasses;
 import io.smallrye.mutiny.Multi;
+import io.smallrye.reactive.messaging.GenericPayload;
 import java.lang.reflect.Method;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
@@ -16,6 +17,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.eclipse.microprofile.reactive.messaging.Message;
 import org.jspecify.annotations.Nullable;
 
 /** What the signatures of an outgoing channel say about results that are collections, optional values or streams. */
@@ -83,7 +85,9 @@ public final class ResultShapes {
         }
         Type element = DeclaredTypes.withoutWildcard(generic.getActualTypeArguments()[0]);
         Class<?> raw = SealedTypes.rawClass(element);
-        boolean isPlain = (element instanceof ParameterizedType wrapper && DeclaredTypes.isWrapper(wrapper))
+        boolean isPlain = (element instanceof ParameterizedType pair && DeclaredTypes.isRecord(pair))
+                || Message.class.isAssignableFrom(raw)
+                || raw == GenericPayload.class
                 || SealedTypes.isSealed(raw)
                 || (generic.getRawType() == Optional.class && raw != Object.class && BasicFormat.forType(raw) == null);
         return isPlain ? Intent.ELEMENTS : Intent.UNCLEAR;
