@@ -3,7 +3,7 @@ package io.rowlock.connector.cdi;
 import io.rowlock.connector.config.ApplicationBeans;
 import io.rowlock.connector.config.ResultShapes;
 import io.rowlock.connector.incoming.EarlyAcks;
-import io.rowlock.connector.outgoing.Results;
+import io.rowlock.connector.support.Results;
 import io.smallrye.mutiny.Multi;
 import io.smallrye.reactive.messaging.PublisherDecorator;
 import jakarta.enterprise.context.ApplicationScoped;

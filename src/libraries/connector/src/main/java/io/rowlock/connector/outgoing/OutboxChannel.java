@@ -22,6 +22,7 @@ import io.rowlock.connector.sql.ReactiveDatabase;
 import io.rowlock.connector.sql.ReactiveDatabase.Transaction;
 import io.rowlock.connector.sql.Rollbacks;
 import io.rowlock.connector.sql.SqlRuntime;
+import io.rowlock.connector.support.Results;
 import io.rowlock.ports.SystemClock;
 import io.rowlock.positions.RelayWakeUps;
 import io.rowlock.positions.RelayWatch;

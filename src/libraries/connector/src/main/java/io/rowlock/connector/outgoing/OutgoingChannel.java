@@ -17,6 +17,7 @@ import io.rowlock.connector.observability.ChannelTracing;
 import io.rowlock.connector.observability.ClientMeters;
 import io.rowlock.connector.serde.SerdeWorker;
 import io.rowlock.connector.support.ChannelContext;
+import io.rowlock.connector.support.Results;
 import io.rowlock.connector.transaction.ChannelTransactions;
 import io.rowlock.ports.SystemClock;
 import io.smallrye.mutiny.Uni;

@@ -24,6 +24,7 @@ import io.rowlock.connector.serde.ChannelJson;
 import io.rowlock.connector.serde.Encoder;
 import io.rowlock.connector.serde.SerdeWorker;
 import io.rowlock.connector.support.ApiAccess;
+import io.rowlock.connector.support.Results;
 import io.smallrye.reactive.messaging.ce.OutgoingCloudEventMetadata;
 import java.lang.reflect.Type;
 import java.time.Instant;

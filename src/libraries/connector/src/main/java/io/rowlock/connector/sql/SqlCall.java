@@ -1,6 +1,6 @@
 package io.rowlock.connector.sql;
 
-import io.rowlock.connector.outgoing.Results;
+import io.rowlock.connector.support.Results;
 import io.rowlock.positions.SqlFailures;
 import java.lang.reflect.Method;
 import java.sql.SQLException;

@@ -1,7 +1,7 @@
 package io.rowlock.quarkus.deployment;
 
 import io.rowlock.connector.config.ResultShapes;
-import io.rowlock.connector.outgoing.Results;
+import io.rowlock.connector.support.Results;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

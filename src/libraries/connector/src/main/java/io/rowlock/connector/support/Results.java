@@ -1,4 +1,4 @@
-package io.rowlock.connector.outgoing;
+package io.rowlock.connector.support;
 
 import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
@@ -66,7 +66,7 @@ public final class Results {
      * @param splits whether a collection and an {@code Optional} stand for their elements
      * @throws IllegalArgumentException if an element is null
      */
-    static List<Message<?>> split(Message<?> whole, boolean splits) {
+    public static List<Message<?>> split(Message<?> whole, boolean splits) {
         Collection<?> elements = elements(whole.getPayload(), splits);
         if (elements == null) {
             return List.of(whole);
