@@ -8,6 +8,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Any;
 import jakarta.inject.Inject;
 import java.time.Instant;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
@@ -19,18 +20,30 @@ public class ConnectorScheduledRecords implements ScheduledRecords {
     @Any
     RowlockConnector connector;
 
+    @Inject
+    InMemoryChannels inMemory;
+
     @Override
     public boolean cancel(String channel, String id) {
-        return outbox(channel).cancel(checked(id));
+        return inMemory.has(channel)
+                ? inMemory.cancel(checked(id))
+                : outbox(channel).cancel(checked(id));
     }
 
     @Override
     public Uni<Boolean> cancelReactive(String channel, String id) {
-        return Uni.createFrom().deferred(() -> outbox(channel).cancelReactive(checked(id)));
+        return Uni.createFrom()
+                .deferred(() -> inMemory.has(channel)
+                        ? Uni.createFrom().item(inMemory.cancel(checked(id)))
+                        : outbox(channel).cancelReactive(checked(id)));
     }
 
     @Override
     public CompletionStage<Void> sendCancellation(String channel, @Nullable Object key, String id) {
+        if (inMemory.has(channel)) {
+            inMemory.cancel(checked(id));
+            return CompletableFuture.completedFuture(null);
+        }
         return connector
                 .outgoingChannel(channel)
                 .orElseThrow(() -> connector.outboxChannel(channel).isPresent()

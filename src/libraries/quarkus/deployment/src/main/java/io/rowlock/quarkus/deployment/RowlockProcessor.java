@@ -10,7 +10,9 @@ import io.quarkus.deployment.builditem.FeatureBuildItem;
 import io.quarkus.deployment.builditem.LaunchModeBuildItem;
 import io.quarkus.deployment.builditem.RunTimeConfigurationDefaultBuildItem;
 import io.quarkus.smallrye.reactivemessaging.deployment.items.ChannelDirection;
+import io.quarkus.smallrye.reactivemessaging.deployment.items.ConnectorBuildItem;
 import io.quarkus.smallrye.reactivemessaging.deployment.items.ConnectorManagedChannelBuildItem;
+import io.quarkus.smallrye.reactivemessaging.deployment.items.OrphanChannelBuildItem;
 import io.rowlock.connector.attribute.ConnectorAttributes;
 import io.rowlock.quarkus.companion.CompanionProducer;
 import io.rowlock.quarkus.runtime.ExtensionDefaults;
@@ -18,7 +20,9 @@ import io.rowlock.quarkus.runtime.testing.TestChannels;
 import io.rowlock.quarkus.runtime.testing.TestDatabases;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.eclipse.microprofile.config.ConfigProvider;
 import org.jboss.jandex.DotName;
 
@@ -42,6 +46,30 @@ public class RowlockProcessor {
             }
         }
         return List.copyOf(channels.values());
+    }
+
+    /** Quarkus selects a channel's connector only if there is one. The in-memory connector of tests should not count. */
+    @BuildStep
+    void attachBesideInMemory(
+            List<ConnectorBuildItem> connectors,
+            List<OrphanChannelBuildItem> orphans,
+            BuildProducer<ConnectorManagedChannelBuildItem> managed,
+            BuildProducer<RunTimeConfigurationDefaultBuildItem> defaults) {
+        Set<String> names = connectors.stream().map(ConnectorBuildItem::getName).collect(Collectors.toSet());
+        if (!names.equals(Set.of(ConnectorAttributes.NAME, "smallrye-in-memory"))
+                || !ConfigProvider.getConfig()
+                        .getOptionalValue("quarkus.messaging.auto-connector-attachment", Boolean.class)
+                        .orElse(true)) {
+            return;
+        }
+        for (OrphanChannelBuildItem orphan : orphans) {
+            RowlockChannelBuildItem channel =
+                    new RowlockChannelBuildItem(orphan.getName(), orphan.getDirection() == ChannelDirection.INCOMING);
+            defaults.produce(
+                    new RunTimeConfigurationDefaultBuildItem(channel.property("connector"), ConnectorAttributes.NAME));
+            managed.produce(new ConnectorManagedChannelBuildItem(
+                    orphan.getName(), orphan.getDirection(), ConnectorAttributes.NAME));
+        }
     }
 
     /** The connector looks these up through the bean manager, which the removal of unused beans cannot see. */
