@@ -86,11 +86,15 @@ class OrderEvents {
         return stream("streamed", command);
     }
 
-    @Incoming("streamed-plain")
-    @Outgoing("streamed-plain-out")
+    /** Nothing injects this bean, and Quarkus' messaging does not see its only method. */
+    @ApplicationScoped
     @Transactional
-    Multi<Event> streamedPlain(Command command) {
-        return stream("streamed-plain", command);
+    static class Plain {
+        @Incoming("streamed-plain")
+        @Outgoing("streamed-plain-out")
+        Multi<Event> streamed(Command command) {
+            return stream("streamed-plain", command);
+        }
     }
 
     @Incoming("optional")
