@@ -3,6 +3,7 @@ package io.rowlock.connector.cdi;
 import io.rowlock.connector.compat.ForeignTypes;
 import io.rowlock.connector.config.ChannelSignatures;
 import io.rowlock.connector.config.DeclaredTypes;
+import io.rowlock.connector.config.ResultShapes;
 import io.rowlock.connector.config.TopicSelection;
 import io.rowlock.connector.converter.PayloadConverter;
 import io.rowlock.connector.serde.ChannelJson;
@@ -45,9 +46,12 @@ record JsonCheck(BeanManager beans) {
                         .getOrDefault(part + ".deserializer", Decoder.JSON_PREFIX)
                         .strip()
                         .startsWith(Decoder.JSON_PREFIX));
-        DeclaredTypes declared = DeclaredTypes.incoming(
-                new ChannelSignatures(beans), channel, Boolean.parseBoolean(attributes.get("batch")));
-        checkTypes(channel, declared.readAsJson(true, attributes), true, json);
+        ChannelSignatures signatures = new ChannelSignatures(beans);
+        DeclaredTypes declared =
+                DeclaredTypes.incoming(signatures, channel, Boolean.parseBoolean(attributes.get("batch")));
+        if (signatures.extractor(channel) == null) {
+            checkTypes(channel, declared.readAsJson(true, attributes), true, json);
+        }
         if (attributes.containsKey("value.deserializer") || !hasOwnConverter()) {
             checkTypes(channel, declared.readAsJson(false, attributes), true, json);
         }
@@ -85,7 +89,8 @@ record JsonCheck(BeanManager beans) {
                         signatures.injectedTypes(channel).stream(),
                         signatures.outgoingMethods(channel).stream().map(Method::getGenericReturnType)),
                 isJson);
-        DeclaredTypes declared = DeclaredTypes.outgoing(signatures, channel, false);
+        DeclaredTypes declared =
+                DeclaredTypes.outgoing(signatures, channel, new ResultShapes(channel, attributes, signatures).splits());
         checkTypes(channel, isJson.test("key") ? declared.keys() : List.of(), false, json);
         checkTypes(channel, isJson.test("value") ? declared.values() : List.of(), false, json);
     }

@@ -1,6 +1,9 @@
 package io.rowlock.connector.cdi;
 
+import io.rowlock.connector.config.ApplicationBeans;
+import io.rowlock.connector.config.ResultShapes;
 import io.rowlock.connector.incoming.EarlyAcks;
+import io.rowlock.connector.support.Results;
 import io.smallrye.mutiny.Multi;
 import io.smallrye.reactive.messaging.PublisherDecorator;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -9,7 +12,7 @@ import jakarta.inject.Inject;
 import java.util.List;
 import org.eclipse.microprofile.reactive.messaging.Message;
 
-/** Shows the results of the application's methods to the connector's {@link EarlyAcks}. */
+/** Splits the results of the application's methods where no channel of the connector does, and shows them to its {@link EarlyAcks}. */
 @ApplicationScoped
 public class ResultsDecorator implements PublisherDecorator {
 
@@ -17,10 +20,26 @@ public class ResultsDecorator implements PublisherDecorator {
     @Any
     RowlockConnector connector;
 
+    @Inject
+    ApplicationBeans beans;
+
+    @Inject
+    InMemoryChannels inMemory;
+
     @Override
     public Multi<? extends Message<?>> decorate(
             Multi<? extends Message<?>> messages, List<String> channels, boolean isConnector) {
         Multi<? extends Message<?>> watched = messages;
+        if (!isConnector && !channels.isEmpty()) {
+            String first = channels.get(0);
+            boolean splits = channels.stream().allMatch(channel -> inMemory.splits(channel, beans.signatures()));
+            if (splits || beans.signatures().outgoingMethods(first).stream().anyMatch(ResultShapes::isCollected)) {
+                watched = Results.splitAll(first, messages, splits);
+            }
+            if (inMemory.has(first)) {
+                watched = watched.invoke(inMemory::sent);
+            }
+        }
         for (String channel : isConnector ? List.<String>of() : channels) {
             watched = connector.earlyAcks().watch(channel, watched);
         }

@@ -9,6 +9,8 @@ import io.rowlock.connector.sql.RecordGroup;
 import io.rowlock.connector.sql.Rollbacks;
 import io.rowlock.positions.Inbox;
 import io.rowlock.positions.InboxRecord;
+import io.rowlock.positions.Original;
+import io.rowlock.positions.Rewinds;
 import io.rowlock.positions.SqlFailures;
 import io.rowlock.positions.SqlSession;
 import io.smallrye.mutiny.Uni;
@@ -17,6 +19,7 @@ import java.sql.SQLTransientException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.eclipse.microprofile.reactive.messaging.Message;
 import org.jspecify.annotations.Nullable;
@@ -70,6 +73,12 @@ final class InboxClaim implements ClaimAttempt {
         return nacked == null ? Objects.requireNonNullElseGet(failure, () -> Rollbacks.marked(null)) : nacked;
     }
 
+    /** Returns why an acknowledged record is not processed, or null. */
+    @Nullable
+    Throwable hiddenFailure() {
+        return isDone ? null : reason(problem);
+    }
+
     @Override
     public RecordGroup.Claims followers() {
         List<InboxRecord> joined = new ArrayList<>();
@@ -98,9 +107,12 @@ final class InboxClaim implements ClaimAttempt {
 
     @Override
     public CompletionStage<Boolean> advance(SqlSession session) {
-        return record.take(session).thenApply(isTaken -> {
+        return record.take(session).thenCompose(isTaken -> {
             isDone = !isTaken;
-            return isTaken;
+            Original original = record.original(inbox);
+            return isTaken && original != null
+                    ? Rewinds.admitsCopy(session, inbox.group(), original)
+                    : CompletableFuture.completedFuture(isTaken);
         });
     }
 

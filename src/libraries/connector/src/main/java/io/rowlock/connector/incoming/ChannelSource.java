@@ -175,8 +175,14 @@ final class ChannelSource {
 
     /** Like {@link #messages}, with all available records in one message. */
     Multi<LazyMessage> batchMessages(int recordsMax) {
-        Multi<LazyMessage> whole =
-                decoded(batches(recordsMax)).map(batch -> () -> batchMessage(admitAll(batch), splitter));
+        Multi<Batch> polled = positions == null
+                ? batches(recordsMax)
+                : batches(recordsMax)
+                        .onItem()
+                        .transformToMultiAndConcatenate(batch -> Multi.createFrom()
+                                .iterable(positions.transactionsOf(batch.records()))
+                                .map(some -> new Batch(some, batch.partitions(), batch.leases(), batch.decoder())));
+        Multi<LazyMessage> whole = decoded(polled).map(batch -> () -> batchMessage(admitAll(batch), splitter));
         return splitter == null ? whole : splitter.withHalves(whole);
     }
 
@@ -326,6 +332,7 @@ final class ChannelSource {
         } catch (RuntimeException | Error e) {
             // Deserialization or the commit handler's metadata failed. The next record waits for the failure strategy,
             // so that a topic full of bad records cannot fill the producer's buffer with dead letters.
+            shared.factory().traceUnreadable(admitted.record, e);
             return withoutMessage(outcomes.fail(admitted, e, Metadata.empty()));
         }
     }
@@ -344,8 +351,13 @@ final class ChannelSource {
                         ready.decoder().apply(admitted.record),
                         admitted.lease,
                         metadata,
+                        () -> outcomes.hiddenFailure(admitted),
                         any -> settlement.ack(),
                         settlement::nack);
+    }
+
+    void checkForRewind() {
+        Objects.requireNonNull(positions).checkForRewind(consumer);
     }
 
     List<Blockage> blockages() {

@@ -18,11 +18,13 @@ import io.rowlock.connector.compat.SmallRyeMetadata;
 import io.rowlock.connector.compat.UpstreamRecord;
 import io.rowlock.connector.config.ApplicationBeans;
 import io.rowlock.connector.config.DeclaredTypes;
+import io.rowlock.connector.config.ResultShapes;
 import io.rowlock.connector.reply.ReplyConsumer;
 import io.rowlock.connector.serde.ChannelJson;
 import io.rowlock.connector.serde.Encoder;
 import io.rowlock.connector.serde.SerdeWorker;
 import io.rowlock.connector.support.ApiAccess;
+import io.rowlock.connector.support.Results;
 import io.smallrye.reactive.messaging.ce.OutgoingCloudEventMetadata;
 import java.lang.reflect.Type;
 import java.time.Instant;
@@ -45,6 +47,7 @@ final class RecordEncoder {
     private final String topic;
 
     private final int partition;
+    private final boolean splits;
     private final KeyPropagation propagation;
     private final Set<String> propagatedHeaders;
     private final BinaryCloudEvents events;
@@ -84,9 +87,15 @@ final class RecordEncoder {
                 .filter(name -> !name.isEmpty())
                 .collect(Collectors.toSet());
         events = new BinaryCloudEvents(config);
-        DeclaredTypes declared = DeclaredTypes.outgoing(beans.signatures(), config.getChannel(), false);
+        splits = new ResultShapes(config.getChannel(), attributes, beans.signatures()).splits();
+        DeclaredTypes declared = DeclaredTypes.outgoing(beans.signatures(), config.getChannel(), splits);
         keys = encoder(config.getKeySerializer().orElse(null), true, declared.keys(), attributes, beans);
         values = encoder(config.getValueSerializer().orElse(null), false, declared.values(), attributes, beans);
+    }
+
+    /** Whether the caller must pass the elements of a collection or an {@code Optional}, with {@link Results}. */
+    boolean splits() {
+        return splits;
     }
 
     private Encoder encoder(
@@ -135,6 +144,17 @@ final class RecordEncoder {
         return payload instanceof ProducerRecord<?, ?> whole
                 ? encode(whole, overrides)
                 : encodePayload(message, payload, overrides);
+    }
+
+    /** The topic of the records that name none. */
+    String topic() {
+        return topic;
+    }
+
+    /** Called by the same thread as {@link #encode}. */
+    byte @Nullable [] encodeKey(Object key) {
+        worker.checkOpen();
+        return keys.encode(topic, new ArrayList<>(), key);
     }
 
     private OutgoingRecord encode(ProducerRecord<?, ?> whole, @Nullable OutgoingKafkaRecordMetadata<?> overrides) {

@@ -1,6 +1,7 @@
 package io.rowlock.connector.queue;
 
 import io.opentelemetry.api.OpenTelemetry;
+import io.rowlock.client.Admin;
 import io.rowlock.client.IncomingRecord;
 import io.rowlock.client.RowlockClient;
 import io.rowlock.client.Subscription;
@@ -164,12 +165,19 @@ public final class QueueChannel implements Inbound {
         try {
             return Uni.createFrom()
                     .item(factory.message(
-                            record, decoded.apply(record), null, List.of(message.choice), message::ack, message::nack));
+                            record,
+                            decoded.apply(record),
+                            null,
+                            List.of(message.choice),
+                            () -> null,
+                            message::ack,
+                            message::nack));
         } catch (SkippedRecordException e) {
             return Uni.createFrom()
                     .completionStage(message.skip())
                     .replaceWith(Uni.createFrom().nullItem());
         } catch (RuntimeException | Error e) {
+            factory.traceUnreadable(record, e);
             // A failure strategy that fails has stopped the channel.
             return Uni.createFrom()
                     .completionStage(message.unreadable(e, null))
@@ -222,6 +230,11 @@ public final class QueueChannel implements Inbound {
                             failure -> LOG.log(
                                     Level.WARNING, "Channel " + name + " failed to close its consumer", failure));
         }
+    }
+
+    @Override
+    public Admin admin() {
+        return client.admin();
     }
 
     @Override

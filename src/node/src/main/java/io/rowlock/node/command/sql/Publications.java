@@ -73,7 +73,10 @@ record Publications(Connection connection, Consumer<String> notices) {
     }
 
     boolean hasTrigger(String table) throws SQLException {
-        return ask("SELECT EXISTS (SELECT FROM rowlock.publication_triggers() WHERE source::oid = " + TABLE + "::oid" + ")", table);
+        return ask(
+                "SELECT EXISTS (SELECT FROM rowlock.publication_triggers() WHERE source::oid = " + TABLE + "::oid"
+                        + ")",
+                table);
     }
 
     /** The id of the cluster that relays the database's outbox, or null if none has done so yet. */
@@ -107,7 +110,8 @@ record Publications(Connection connection, Consumer<String> notices) {
         List<Progress> found = query(
                 "SELECT copied_rows, (SELECT pg_catalog.sum(greatest(reltuples, 0))::bigint FROM pg_catalog.pg_class WHERE relkind = 'r'"
                         + " AND (oid = source::oid OR pg_catalog.pg_partition_root(oid)::oid = source::oid)), records, parked, is_relayed"
-                        + " FROM rowlock.own_publication, rowlock.publication_backlog(source) WHERE source::oid = " + TABLE + "::oid",
+                        + " FROM rowlock.own_publication, rowlock.publication_backlog(source) WHERE source::oid = "
+                        + TABLE + "::oid",
                 row -> new Progress(
                         row.getLong(1), row.getLong(2), row.getLong(3), row.getString(4), row.getBoolean(5)),
                 table);
