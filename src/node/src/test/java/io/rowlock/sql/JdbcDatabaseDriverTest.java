@@ -42,7 +42,9 @@ class JdbcDatabaseDriverTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"jdbc:postgresql://relay:hidden@db/shop", "postgres://relay:hidden@db/shop", "jdbc:h2:hidden", ""})
+    @ValueSource(
+            strings = {"jdbc:postgresql://relay:hidden@db/shop", "postgres://relay:hidden@db/shop", "jdbc:h2:hidden", ""
+            })
     void rejectsOtherUrlsWithoutShowingThem(String url) {
         assertThatThrownBy(() -> settings(url, false))
                 .hasMessageContaining("the URL is invalid")

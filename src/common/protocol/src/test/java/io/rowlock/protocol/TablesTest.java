@@ -60,8 +60,8 @@ class TablesTest {
                         ApiKey.RESTORE_TOPIC,
                         ApiKey.LIST_DELETED_TOPICS,
                         ApiKey.DESCRIBE_CONSUMERS,
- ApiKey.ALTER_DATABASE,
- ApiKey.DESCRIBE_DATABASES);
+                        ApiKey.ALTER_DATABASE,
+                        ApiKey.DESCRIBE_DATABASES);
     }
 
     @Test

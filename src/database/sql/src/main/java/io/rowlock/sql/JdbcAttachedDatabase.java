@@ -80,7 +80,8 @@ public record JdbcAttachedDatabase(SourceSettings settings, Executor threads) im
         /** The functions of a later release also serve this one. */
         boolean needsFunctions(Connection connection) throws SQLException {
             return !hasRevision
-                    || query(connection, "SELECT rowlock.sql_revision()", row -> row.getInt(1)).get(0)
+                    || query(connection, "SELECT rowlock.sql_revision()", row -> row.getInt(1))
+                                    .get(0)
                             < InstallScript.REVISION;
         }
     }
@@ -106,8 +107,8 @@ public record JdbcAttachedDatabase(SourceSettings settings, Executor threads) im
 
     @Override
     public CompletionStage<String> identify() {
-        return inTransaction(
-                connection -> query(connection, IDENTITY, row -> row.getString(1)).get(0));
+        return inTransaction(connection ->
+                query(connection, IDENTITY, row -> row.getString(1)).get(0));
     }
 
     @Override
@@ -126,7 +127,8 @@ public record JdbcAttachedDatabase(SourceSettings settings, Executor threads) im
                     row -> row.getString(1),
                     (Object) roles.toArray(String[]::new));
             if (!unknown.isEmpty()) {
-                throw DatabaseException.invalid("the role " + unknown.get(0) + " does not exist, so it cannot be granted access");
+                throw DatabaseException.invalid(
+                        "the role " + unknown.get(0) + " does not exist, so it cannot be granted access");
             }
             boolean needsFunctions = catalog.needsFunctions(connection);
             List<State> served = catalog.hasTables()
@@ -142,16 +144,18 @@ public record JdbcAttachedDatabase(SourceSettings settings, Executor threads) im
     private void requireUsable(Catalog catalog, String database) {
         String role = settings.username();
         if (catalog.belongsToCluster()) {
-            throw DatabaseException.invalid("the database " + database + " holds the metadata of a Rowlock cluster, whose"
-                    + " nodes already relay its outbox under the name cluster. Attach only an application's own database");
+            throw DatabaseException.invalid(
+                    "the database " + database + " holds the metadata of a Rowlock cluster, whose"
+                            + " nodes already relay its outbox under the name cluster. Attach only an application's own database");
         }
         if (!catalog.isUsable() && catalog.owner() == null) {
-            throw DatabaseException.invalid("the role " + role + " may not create the schema rowlock. As the owner of the"
-                    + " database " + database + ", run: CREATE SCHEMA rowlock AUTHORIZATION " + role);
+            throw DatabaseException.invalid(
+                    "the role " + role + " may not create the schema rowlock. As the owner of the" + " database "
+                            + database + ", run: CREATE SCHEMA rowlock AUTHORIZATION " + role);
         }
         if (!catalog.isUsable()) {
-            throw DatabaseException.invalid("the schema rowlock belongs to the role " + catalog.owner() + ", whose rights "
-                    + role + " lacks. Log in as that role, or as a member of it");
+            throw DatabaseException.invalid("the schema rowlock belongs to the role " + catalog.owner()
+                    + ", whose rights " + role + " lacks. Log in as that role, or as a member of it");
         }
     }
 
@@ -196,7 +200,8 @@ public record JdbcAttachedDatabase(SourceSettings settings, Executor threads) im
         });
     }
 
-    private static void count(Connection connection, String table, String noun, StringJoiner found) throws SQLException {
+    private static void count(Connection connection, String table, String noun, StringJoiner found)
+            throws SQLException {
         String sql = "SELECT count(*) FROM (SELECT FROM rowlock." + table + " LIMIT " + COUNT_MAX + ") AS first";
         int count = query(connection, sql, row -> row.getInt(1)).get(0);
         if (count > 0) {

@@ -16,7 +16,8 @@ public final class JdbcDatabaseDriver implements DatabaseDriver {
 
     /** The engine limits its requests. The threads are daemons, so a node's stop does not wait for an installation. */
     private final Executor threads = WorkerPool.unbounded(
-            "rowlock-attach", failure -> LOG.log(System.Logger.Level.ERROR, "A check of a database has failed", failure));
+            "rowlock-attach",
+            failure -> LOG.log(System.Logger.Level.ERROR, "A check of a database has failed", failure));
 
     private final List<SourceSettings> configured;
     private final boolean clientsUseTls;
@@ -54,12 +55,13 @@ public final class JdbcDatabaseDriver implements DatabaseDriver {
             Principal principal = login.principal().isEmpty()
                     ? null
                     : SourceSettings.parsePrincipal(login.principal())
-                            .orElseThrow(() -> new IllegalArgumentException(
-                                    "the principal '" + login.principal() + "' is invalid: write one such as User:shop"));
+                            .orElseThrow(() -> new IllegalArgumentException("the principal '" + login.principal()
+                                    + "' is invalid: write one such as User:shop"));
             SourceSettings tableOwner = login.tableOwner().isEmpty()
                     ? null
                     : new SourceSettings(login.name(), url, login.tableOwner(), login.tableOwnerPassword(), principal);
-            return new SourceSettings(login.name(), url, login.username(), login.password(), principal, tableOwner, null);
+            return new SourceSettings(
+                    login.name(), url, login.username(), login.password(), principal, tableOwner, null);
         } catch (IllegalArgumentException e) {
             throw DatabaseException.invalid(String.valueOf(e.getMessage()));
         }

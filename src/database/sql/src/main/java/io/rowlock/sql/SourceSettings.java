@@ -1,12 +1,12 @@
 package io.rowlock.sql;
 
-import java.util.Optional;
 import io.rowlock.broker.access.Principal;
 import io.rowlock.broker.outbox.source.OutboxSource;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;

@@ -36,13 +36,15 @@ final class UrlParameters {
             String[] parts = parameter.split("=", 2);
             String values = ALLOWED.get(parts[0]);
             if (parts[0].equals("user") || parts[0].equals("password")) {
-                throw new IllegalArgumentException("the URL has credentials, which others could read. Give them separately");
+                throw new IllegalArgumentException(
+                        "the URL has credentials, which others could read. Give them separately");
             }
             if (values == null) {
                 // Anything else may be a part of a password.
                 boolean isName = parts.length == 2 && parts[0].matches("[a-zA-Z]{1,40}");
-                throw new IllegalArgumentException("the URL has " + (isName ? "the parameter " + parts[0] : "a parameter")
-                        + ", which is not allowed. Use only " + String.join(", ", ALLOWED.keySet()));
+                throw new IllegalArgumentException(
+                        "the URL has " + (isName ? "the parameter " + parts[0] : "a parameter")
+                                + ", which is not allowed. Use only " + String.join(", ", ALLOWED.keySet()));
             }
             if (parts.length < 2 || !parts[1].matches(values.replace(".", "\\."))) {
                 throw new IllegalArgumentException("the URL's parameter " + parts[0] + " must be "

@@ -1,9 +1,5 @@
 package io.rowlock.broker;
 
-import io.rowlock.broker.outbox.attach.DatabasePorts;
-import io.rowlock.broker.outbox.attach.DatabaseAssembly;
-import io.rowlock.broker.outbox.source.DatabaseConsumers;
-import org.jspecify.annotations.Nullable;
 import io.rowlock.broker.admin.ClusterAssembly;
 import io.rowlock.broker.admin.configs.NodeDescription;
 import io.rowlock.broker.alert.AlertSink;
@@ -26,7 +22,10 @@ import io.rowlock.broker.metrics.MetricSink;
 import io.rowlock.broker.offsetstopic.OffsetsTopicAssembly;
 import io.rowlock.broker.outbox.OutboxAssembly;
 import io.rowlock.broker.outbox.OutboxRelay;
+import io.rowlock.broker.outbox.attach.DatabaseAssembly;
+import io.rowlock.broker.outbox.attach.DatabasePorts;
 import io.rowlock.broker.outbox.deletion.DeletionAssembly;
+import io.rowlock.broker.outbox.source.DatabaseConsumers;
 import io.rowlock.broker.outbox.source.OutboxSource;
 import io.rowlock.broker.records.RecordAssembly;
 import io.rowlock.broker.records.ReplicationAssembly;
@@ -42,6 +41,7 @@ import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Creates the features of a broker, and lists them. The fields are those that a host or the broker's own steps call. */
 final class BrokerFeatures {

@@ -1,11 +1,11 @@
 package io.rowlock.broker;
 
-import io.rowlock.broker.outbox.attach.DatabasePorts;
-import org.jspecify.annotations.Nullable;
 import io.rowlock.broker.link.spi.LinkPorts;
+import io.rowlock.broker.outbox.attach.DatabasePorts;
 import io.rowlock.net.peer.PeerNetwork;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The listeners and networks of a broker, real or simulated. {@link Broker#start} decides when each is used, and calls

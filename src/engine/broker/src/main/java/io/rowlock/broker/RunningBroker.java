@@ -1,8 +1,5 @@
 package io.rowlock.broker;
 
-import io.rowlock.broker.outbox.attach.DatabasePorts;
-import io.rowlock.broker.outbox.attach.DatabaseDriver;
-import io.rowlock.broker.outbox.attach.AttachedDatabase;
 import io.rowlock.broker.assembly.BrokerLease;
 import io.rowlock.broker.assembly.BrokerPorts;
 import io.rowlock.broker.assembly.BrokerThreads;
@@ -13,6 +10,9 @@ import io.rowlock.broker.doctor.ClusterAlerts;
 import io.rowlock.broker.gateway.BrokerGateway;
 import io.rowlock.broker.link.spi.LinkPorts;
 import io.rowlock.broker.metrics.MetricSink;
+import io.rowlock.broker.outbox.attach.AttachedDatabase;
+import io.rowlock.broker.outbox.attach.DatabaseDriver;
+import io.rowlock.broker.outbox.attach.DatabasePorts;
 import io.rowlock.broker.outbox.source.OutboxSource;
 import io.rowlock.broker.replication.FetcherLimits;
 import io.rowlock.broker.replication.PeerReachability;

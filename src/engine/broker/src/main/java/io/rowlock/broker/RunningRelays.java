@@ -132,12 +132,13 @@ final class RunningRelays implements RelayHost {
         CompletableFuture<Void> closed = new CompletableFuture<>();
         settled = CompletableFuture.allOf(settled, closed);
         Stages.supply(closers, () -> {
-            close(running, released, closed);
-            return running;
-        }).exceptionally(failure -> {
-            uncaught.accept(failure);
-            return running;
-        });
+                    close(running, released, closed);
+                    return running;
+                })
+                .exceptionally(failure -> {
+                    uncaught.accept(failure);
+                    return running;
+                });
     }
 
     private static void close(Running running, CompletionStage<Void> released, CompletableFuture<Void> closed)

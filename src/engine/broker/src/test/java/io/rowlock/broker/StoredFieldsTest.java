@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.rowlock.broker.cluster.database.DatabaseDefinition;
 import io.rowlock.broker.access.acl.Acl;
 import io.rowlock.broker.access.acl.AclSet;
 import io.rowlock.broker.access.quota.ClientQuotas;
@@ -21,6 +20,7 @@ import io.rowlock.broker.cluster.balance.BalancerMove;
 import io.rowlock.broker.cluster.balance.BalancerState;
 import io.rowlock.broker.cluster.balance.MoveReason;
 import io.rowlock.broker.cluster.balance.Refusal;
+import io.rowlock.broker.cluster.database.DatabaseDefinition;
 import io.rowlock.broker.cluster.demotion.Demotion;
 import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.feature.FeatureRules;
@@ -360,8 +360,19 @@ class StoredFieldsTest {
         assertThat(stored(
                         DatabaseDefinition.STORED,
                         key,
-                        fields(constant(DatabaseDefinition.class, "VALUE"), key, "url=u", "username=nodes", "principal=User:p",
-                                "tableOwner=t", "grantedRoles=2", "role=a", "role=b", "owner=o", "paused=true", "credentials=c")))
+                        fields(
+                                constant(DatabaseDefinition.class, "VALUE"),
+                                key,
+                                "url=u",
+                                "username=nodes",
+                                "principal=User:p",
+                                "tableOwner=t",
+                                "grantedRoles=2",
+                                "role=a",
+                                "role=b",
+                                "owner=o",
+                                "paused=true",
+                                "credentials=c")))
                 .isEqualTo(Map.of("shop", database));
     }
 

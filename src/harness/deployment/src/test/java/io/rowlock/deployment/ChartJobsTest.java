@@ -82,7 +82,8 @@ class ChartJobsTest {
     void theJobGetsTheDeclarationsAndOnlyThePasswordsThatTheyName() throws IOException {
         Manifests manifests = render(DECLARATIONS);
 
-        assertThat(files(manifests)).containsOnlyKeys("values-topics.yaml", "values-users.yaml", "values-databases.yaml", "strimzi.yaml");
+        assertThat(files(manifests))
+                .containsOnlyKeys("values-topics.yaml", "values-users.yaml", "values-databases.yaml", "strimzi.yaml");
         assertThat(files(manifests).get("values-databases.yaml")).contains("kind: Database", "name: stock-service");
         assertThat(files(manifests).get("values-topics.yaml"))
                 .contains("kind: KafkaTopic", "name: orders", "retention.ms: 604800000");

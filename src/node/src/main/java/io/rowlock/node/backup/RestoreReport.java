@@ -1,10 +1,10 @@
 package io.rowlock.node.backup;
 
-import io.rowlock.broker.cluster.database.DatabaseDefinition;
 import io.rowlock.broker.backup.format.ChunkFooter;
 import io.rowlock.broker.backup.format.DamagedObjectException;
 import io.rowlock.broker.backup.format.Extent;
 import io.rowlock.broker.backup.format.Manifest;
+import io.rowlock.broker.cluster.database.DatabaseDefinition;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.image.PartitionInfo;
@@ -151,8 +151,10 @@ record RestoreReport(RestorePlan plan, PrintWriter out) {
                                 : "")));
         DatabaseDefinition.in(metadata)
                 .keySet()
-                .forEach(name -> out.println("The database " + name + " is paused, and the backup lacks its password."
-                        + " If this cluster replaces the original, run rowlock database attach before its consumers start."));
+                .forEach(
+                        name -> out.println(
+                                "The database " + name + " is paused, and the backup lacks its password."
+                                        + " If this cluster replaces the original, run rowlock database attach before its consumers start."));
         if (metadata.entries().get(AuthenticatingNodes.ANY)) {
             out.println("The original authenticated its clients.");
             out.println(

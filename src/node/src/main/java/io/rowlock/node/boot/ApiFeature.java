@@ -1,7 +1,5 @@
 package io.rowlock.node.boot;
 
-import io.rowlock.sql.SourceSettings;
-import org.jspecify.annotations.Nullable;
 import io.agroal.api.AgroalDataSource;
 import io.quarkus.agroal.DataSource;
 import io.rowlock.broker.outbox.source.OutboxSource;
@@ -11,10 +9,12 @@ import io.rowlock.http.HttpProblem;
 import io.rowlock.http.api.ApiRoutes;
 import io.rowlock.http.api.records.RecordDecoder;
 import io.rowlock.http.api.resources.OutboxDatabase;
+import io.rowlock.sql.SourceSettings;
 import io.vertx.core.Vertx;
 import io.vertx.ext.web.Router;
 import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Singleton;
+import org.jspecify.annotations.Nullable;
 
 /** The HTTP API at {@code /api/v1}. */
 @Singleton

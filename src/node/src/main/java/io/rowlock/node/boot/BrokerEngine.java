@@ -1,7 +1,5 @@
 package io.rowlock.node.boot;
 
-import io.rowlock.sql.JdbcAttachedDatabase;
-import io.rowlock.sql.JdbcDatabaseDriver;
 import io.agroal.api.AgroalDataSource;
 import io.quarkus.agroal.DataSource;
 import io.rowlock.broker.BrokerConfig;
@@ -39,6 +37,8 @@ import io.rowlock.node.tls.ListenerCertificates;
 import io.rowlock.ports.Clock;
 import io.rowlock.ports.objects.ObjectStore;
 import io.rowlock.registry.RegisteredSchemas;
+import io.rowlock.sql.JdbcAttachedDatabase;
+import io.rowlock.sql.JdbcDatabaseDriver;
 import io.rowlock.sql.JdbcOutboxSource;
 import io.rowlock.sql.SourceSettings;
 import io.rowlock.store.database.ConnectionProbe;

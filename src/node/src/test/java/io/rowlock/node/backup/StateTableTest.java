@@ -37,7 +37,9 @@ class StateTableTest {
                     .forEach(found -> declared.add(found.group(1).replace("\"", "")));
         }
         assertThat(declared.remove("owned- + kind.label()")).isTrue();
-        Stream.of(ObjectKind.values()).filter(kind -> kind != ObjectKind.DATABASE).forEach(kind -> declared.add("owned-" + kind.label()));
+        Stream.of(ObjectKind.values())
+                .filter(kind -> kind != ObjectKind.DATABASE)
+                .forEach(kind -> declared.add("owned-" + kind.label()));
 
         assertThat(Stream.of(StateKind.values()).flatMap(kind -> kind.entries().keySet().stream()))
                 .as("the entry kinds in StateKind")

@@ -26,7 +26,8 @@ public final class Databases {
 
     /** Returns once the running nodes have applied the change. */
     public static AlterDatabaseResponse alter(AdminSession session, AlterDatabaseRequest request) {
-        String verb = String.valueOf(DatabaseOperation.forCode(request.operation())).toLowerCase(Locale.ROOT);
+        String verb =
+                String.valueOf(DatabaseOperation.forCode(request.operation())).toLowerCase(Locale.ROOT);
         return session.call(request, AlterDatabaseResponse.class, response -> {
             AdminErrors.check(response.errorCode(), response.errorMessage(), verb + " the database " + request.name());
             return response;

@@ -1,9 +1,9 @@
 package io.rowlock.cli;
 
-import io.rowlock.cli.database.DatabaseCommand;
 import io.rowlock.cli.apply.ApplyCommand;
 import io.rowlock.cli.cluster.ClusterCommand;
 import io.rowlock.cli.cluster.DoctorCommand;
+import io.rowlock.cli.database.DatabaseCommand;
 import io.rowlock.cli.export.ExportCommand;
 import io.rowlock.cli.group.GroupCommand;
 import io.rowlock.cli.link.LinkCommand;

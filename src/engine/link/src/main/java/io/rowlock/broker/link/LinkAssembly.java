@@ -1,18 +1,18 @@
 package io.rowlock.broker.link;
 
-import io.rowlock.broker.assembly.CredentialCipher;
-import io.rowlock.broker.link.control.KeyringCipher;
 import io.rowlock.broker.alert.AlertSink;
 import io.rowlock.broker.api.AuthorizationRule;
 import io.rowlock.broker.api.ChangeAudit;
 import io.rowlock.broker.assembly.ApiRegistry;
 import io.rowlock.broker.assembly.BrokerContext;
+import io.rowlock.broker.assembly.CredentialCipher;
 import io.rowlock.broker.assembly.FeatureAssembly;
 import io.rowlock.broker.cluster.link.LinkDefinition;
 import io.rowlock.broker.cluster.placement.TopicService;
 import io.rowlock.broker.group.GroupCoordinator;
 import io.rowlock.broker.link.acl.AclCopier;
 import io.rowlock.broker.link.control.KeyExchange;
+import io.rowlock.broker.link.control.KeyringCipher;
 import io.rowlock.broker.link.control.LinkCoordinator;
 import io.rowlock.broker.link.control.LinkRequests;
 import io.rowlock.broker.link.copy.LinkedPartitions;
@@ -53,7 +53,11 @@ public final class LinkAssembly implements FeatureAssembly {
     private static final String STARTING = "this node is starting";
 
     private record Running(
-            LinkEnvironment environment, LinkedPartitions partitions, LinkCoordinator coordinator, LinkRequests requests, KeyExchange keys) {}
+            LinkEnvironment environment,
+            LinkedPartitions partitions,
+            LinkCoordinator coordinator,
+            LinkRequests requests,
+            KeyExchange keys) {}
 
     private final BrokerContext node;
     private final GroupCoordinator groups;

@@ -97,8 +97,7 @@ public enum AlertKind {
     SQL_RIGHTS(
             Severity.WARNING,
             "Run rowlock install-sql, or restart a node for the cluster's database. Then repeat your grants. See docs/manage/outbox.md."),
-    DATABASE_PAUSED(
-            Severity.WARNING, "Resume or detach it. See docs/manage/outbox.md#pause-or-detach-the-database."),
+    DATABASE_PAUSED(Severity.WARNING, "Resume or detach it. See docs/manage/outbox.md#pause-or-detach-the-database."),
     OUTBOX_FAILING(Severity.WARNING, "Check that database and the nodes' login to it. The relay retries by itself."),
     OUTBOX_DELAYED(Severity.WARNING, "Query rowlock.v_outbox_backlog in that database for the blocked partitions."),
     OUTBOX_PARKED(

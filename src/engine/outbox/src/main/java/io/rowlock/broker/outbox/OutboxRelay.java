@@ -1,6 +1,5 @@
 package io.rowlock.broker.outbox;
 
-import io.rowlock.broker.outbox.source.DatabaseConsumers;
 import io.rowlock.broker.alert.AlertKind;
 import io.rowlock.broker.alert.AlertSink;
 import io.rowlock.broker.cluster.backup.RestoreOrigin;
@@ -12,6 +11,7 @@ import io.rowlock.broker.consumer.ConsumerProgress;
 import io.rowlock.broker.metrics.BrokerMetrics;
 import io.rowlock.broker.metrics.MetricSink;
 import io.rowlock.broker.outbox.sink.SinkRunner;
+import io.rowlock.broker.outbox.source.DatabaseConsumers;
 import io.rowlock.broker.outbox.source.OutboxSource;
 import io.rowlock.broker.outbox.source.TopicConsumers;
 import io.rowlock.ports.async.ConfinedExecutor;

@@ -1,7 +1,7 @@
 package io.rowlock.systemtest.outbox;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.rowlock.systemtest.OutboxDatabase;
@@ -14,6 +14,7 @@ import io.rowlock.systemtest.process.TestServers;
 import io.rowlock.testkit.tier.SafetyTier;
 import io.rowlock.testkit.wait.Wait;
 import java.io.IOException;
+import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -75,7 +76,8 @@ class AttachDatabaseTest {
     @Test
     @Timeout(900)
     void databasesComeAndGoWithoutARestart() throws Exception {
-        try (RowlockCluster nodes = RowlockCluster.direct(home.resolve("cluster"), 2, TestServers.nodeOptions(), id -> settings)) {
+        try (RowlockCluster nodes =
+                RowlockCluster.direct(home.resolve("cluster"), 2, TestServers.nodeOptions(), id -> settings)) {
             cluster = nodes;
             node = cluster.node(1);
             admin = cluster.postgres().access();
@@ -83,12 +85,15 @@ class AttachDatabaseTest {
             url = application.url();
             shop = new OutboxDatabase(new PostgresAccess(url, admin.user(), admin.password()), application);
             OutboxDatabase.run(admin, "CREATE ROLE relay LOGIN PASSWORD '" + FIRST + "'");
-            PostgresAccess configured = OutboxDatabase.create(admin, "configured").owner();
+            PostgresAccess configured =
+                    OutboxDatabase.create(admin, "configured").owner();
             node.set("rowlock.outbox.sources.configured.url", configured.url() + "?password=" + configured.password());
             node.set("rowlock.outbox.sources.configured.username", configured.user());
             cluster.start();
-            assertThat(send("POST", "/users", Map.of("name", "alice", "password", PASSWORD))).startsWith("201");
-            assertThat(send("POST", "/topics", Map.of("name", "orders", "partitions", 1))).startsWith("201");
+            assertThat(send("POST", "/users", Map.of("name", "alice", "password", PASSWORD)))
+                    .startsWith("201");
+            assertThat(send("POST", "/topics", Map.of("name", "orders", "partitions", 1)))
+                    .startsWith("201");
 
             aUserWithoutRightsIsDenied();
             theNodesCheckTheirLoginAndInstallTheFunctions();
@@ -127,18 +132,29 @@ class AttachDatabaseTest {
         assertThat(attach("shop", url, "relay", FIRST)).contains("belongs to the role shop");
         shop.own("ALTER SCHEMA rowlock OWNER TO relay");
 
-        assertThat(run("admin", FIRST, "database", "attach", "shop", url, "--username=relay", "--grant=shop", "--principal=User:admin")
+        assertThat(run(
+                                "admin",
+                                FIRST,
+                                "database",
+                                "attach",
+                                "shop",
+                                url,
+                                "--username=relay",
+                                "--grant=shop",
+                                "--principal=User:admin")
                         .expectSuccess()
                         .out())
                 .isEqualTo("Attached the database shop, and installed Rowlock's functions in it.\n");
 
         produceAndAwait();
-        assertThat(send(cluster.node(2), "admin", "GET", "/outboxes/shop/backlog", Map.of())).startsWith("200");
+        assertThat(send(cluster.node(2), "admin", "GET", "/outboxes/shop/backlog", Map.of()))
+                .startsWith("200");
         assertThat(run("admin", "", "database", "list").expectSuccess().out())
                 .containsPattern("shop +attached +[12] +command +relay")
                 .containsPattern("configured +attached +1 +settings")
                 .doesNotContain(FIRST, "configured-secret");
-        assertThat(new OutboxDatabase(admin, admin).query("SELECT value::text FROM rowlock.entry WHERE kind = 'database'"))
+        assertThat(new OutboxDatabase(admin, admin)
+                        .query("SELECT value::text FROM rowlock.entry WHERE kind = 'database'"))
                 .singleElement()
                 .asString()
                 .contains("rowlock-encrypted:")
@@ -151,7 +167,8 @@ class AttachDatabaseTest {
         assertThat(attach("again", alias, "relay", FIRST)).contains("already attached as shop");
         assertThat(attach("again", configured.url(), configured.user(), configured.password()))
                 .contains("already attached as configured");
-        assertThat(attach("own", admin.url(), admin.user(), admin.password())).contains("metadata of a Rowlock cluster");
+        assertThat(attach("own", admin.url(), admin.user(), admin.password()))
+                .contains("metadata of a Rowlock cluster");
         assertThat(attach("cluster", url, "relay", FIRST)).contains("the name 'cluster' is invalid");
         assertThat(send(cluster.node(2), "admin", "POST", "/databases/configured/pause", Map.of()))
                 .contains("a node's settings attach it");
@@ -163,7 +180,8 @@ class AttachDatabaseTest {
                 "ALTER ROLE relay PASSWORD '" + SECOND + "'",
                 "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE usename = 'relay'");
         Wait.await("the list shows the failure")
-                .untilAsserted(() -> assertThat(list()).contains("'state':'failing'", "password authentication failed"));
+                .untilAsserted(
+                        () -> assertThat(list()).contains("'state':'failing'", "password authentication failed"));
 
         assertThat(attach("shop", url, "relay", SECOND)).startsWith("200").contains("'changes':['password']");
 
@@ -175,7 +193,14 @@ class AttachDatabaseTest {
     private void aTableOfItIsPublished() {
         shop.run("CREATE TABLE customer (id integer PRIMARY KEY)", "INSERT INTO customer VALUES (1), (2)");
 
-        assertThat(run("admin", shop.application().password(), "publish", "customer", "--topic=customers", "--database=shop", "--username=shop")
+        assertThat(run(
+                                "admin",
+                                shop.application().password(),
+                                "publish",
+                                "customer",
+                                "--topic=customers",
+                                "--database=shop",
+                                "--username=shop")
                         .expectSuccess()
                         .out())
                 .contains("with a copy of 2 rows");
@@ -186,7 +211,8 @@ class AttachDatabaseTest {
         produce();
         shop.await("SELECT pid FROM pg_stat_activity WHERE usename = 'relay'");
         Wait.await("the doctor lists the pause")
-                .untilAsserted(() -> assertThat(run("admin", "", "doctor").out()).contains("The database shop is paused"));
+                .untilAsserted(
+                        () -> assertThat(run("admin", "", "doctor").out()).contains("The database shop is paused"));
 
         CommandResult rejected = run("admin", "", "database", "detach", "shop");
         assertThat(rejected.exitCode()).as(rejected::toString).isEqualTo(1);
@@ -206,9 +232,11 @@ class AttachDatabaseTest {
 
         assertThat(apply("admin", declared).expectSuccess().out()).containsPattern("create +database +stock-service");
         new OutboxDatabase(stock, stock).await("SELECT alive FROM rowlock.v_outbox_relay", "t");
-        assertThat(apply("admin", declared, "--check").expectSuccess().err()).contains("The cluster matches the files.");
+        assertThat(apply("admin", declared, "--check").expectSuccess().err())
+                .contains("The cluster matches the files.");
 
-        assertThat(apply("admin", OF_ANOTHER_TOOL).expectSuccess().out()).containsPattern("delete +database +stock-service");
+        assertThat(apply("admin", OF_ANOTHER_TOOL).expectSuccess().out())
+                .containsPattern("delete +database +stock-service");
         assertThat(list()).contains("'shop'").doesNotContain("stock-service");
         OutboxDatabase.run(admin, "DROP DATABASE stock");
     }
@@ -219,7 +247,8 @@ class AttachDatabaseTest {
         node = cluster.addNode(TestServers.nodeOptions(), settings);
         node.start();
         Wait.await("node 3 has the key")
-                .untilAsserted(() -> assertThat(send("GET", "/outboxes/shop/backlog", Map.of())).startsWith("200"));
+                .untilAsserted(() -> assertThat(send("GET", "/outboxes/shop/backlog", Map.of()))
+                        .startsWith("200"));
         cluster.node(2).kill();
         produce();
         shop.await("SELECT node_id FROM rowlock.v_outbox_relay WHERE alive", "3");
@@ -232,10 +261,12 @@ class AttachDatabaseTest {
     private void aRestoredClusterLeavesItAloneUntilItIsDetached() throws Exception {
         BackupWait.awaitCurrent(admin);
         try (RowlockProcess restored = TestServers.node(home.resolve("restored"), settings)) {
-            assertThat(restored.run("restore", "--from", bucket).expectSuccess().out()).contains("The database shop is paused");
+            assertThat(restored.run("restore", "--from", bucket).expectSuccess().out())
+                    .contains("The database shop is paused");
             restored.start();
             assertThat(send(restored, "admin", "GET", "/databases", Map.of())).contains("'state':'paused'");
-            assertThat(send(restored, "admin", "POST", "/databases/shop/resume", Map.of())).contains("has no password");
+            assertThat(send(restored, "admin", "POST", "/databases/shop/resume", Map.of()))
+                    .contains("has no password");
             Map<String, Object> login = login(url, "relay", SECOND);
             assertThat(send(restored, "admin", "PUT", "/databases/shop?takeOver=true", login))
                     .contains("relays this database's outbox");
@@ -246,7 +277,8 @@ class AttachDatabaseTest {
             shop.awaitEmpty();
             assertThat(records(restored)).isEqualTo(produced);
 
-            assertThat(send(restored, "admin", "POST", "/databases/shop/pause", Map.of())).startsWith("200");
+            assertThat(send(restored, "admin", "POST", "/databases/shop/pause", Map.of()))
+                    .startsWith("200");
             shop.await("SELECT alive FROM rowlock.v_outbox_relay", "f");
             assertThat(attach("shop", url, "relay", SECOND)).contains("may only be down", "--take-over");
             assertThat(send("PUT", "/databases/shop?takeOver=true", login)).startsWith("200");
@@ -260,7 +292,8 @@ class AttachDatabaseTest {
     private void produceAndAwait() {
         produce();
         shop.awaitEmpty();
-        Wait.await("the topic has each row once").untilAsserted(() -> assertThat(records(node)).isEqualTo(produced));
+        Wait.await("the topic has each row once")
+                .untilAsserted(() -> assertThat(records(node)).isEqualTo(produced));
     }
 
     private long records(RowlockProcess target) throws Exception {
@@ -285,11 +318,18 @@ class AttachDatabaseTest {
     }
 
     /** Returns the status, a space, and the body with single quotes. */
-    private String send(RowlockProcess target, String user, String method, String path, Map<String, Object> body) throws Exception {
-        HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + target.httpPort() + "/api/v1" + path))
+    private String send(RowlockProcess target, String user, String method, String path, Map<String, Object> body)
+            throws Exception {
+        HttpRequest request = HttpRequest.newBuilder(
+                        URI.create("http://127.0.0.1:" + target.httpPort() + "/api/v1" + path))
                 .header("Content-Type", "application/json")
-                .header("Authorization", "Basic " + Base64.getEncoder().encodeToString((user + ":" + PASSWORD).getBytes(UTF_8)))
-                .method(method, HttpRequest.BodyPublishers.ofString(body.isEmpty() ? "" : new ObjectMapper().writeValueAsString(body)))
+                .header(
+                        "Authorization",
+                        "Basic " + Base64.getEncoder().encodeToString((user + ":" + PASSWORD).getBytes(UTF_8)))
+                .method(
+                        method,
+                        HttpRequest.BodyPublishers.ofString(
+                                body.isEmpty() ? "" : new ObjectMapper().writeValueAsString(body)))
                 .build();
         HttpResponse<String> response = http.send(request, HttpResponse.BodyHandlers.ofString());
         return response.statusCode() + " " + response.body().replace('"', '\'');
@@ -300,12 +340,15 @@ class AttachDatabaseTest {
         return run(
                 user,
                 "",
-                Stream.concat(Stream.of("apply", "-f=" + file, "--secrets-dir=" + home, "--owner=stock", "--yes"), Stream.of(options))
+                Stream.concat(
+                                Stream.of("apply", "-f=" + file, "--secrets-dir=" + home, "--owner=stock", "--yes"),
+                                Stream.of(options))
                         .toArray(String[]::new));
     }
 
     private CommandResult run(String user, String databasePassword, String... arguments) {
-        List<String> command = new ArrayList<>(List.of("env", "ROWLOCK_CLI_PASSWORD=" + PASSWORD, "PGPASSWORD=" + databasePassword));
+        List<String> command =
+                new ArrayList<>(List.of("env", "ROWLOCK_CLI_PASSWORD=" + PASSWORD, "PGPASSWORD=" + databasePassword));
         command.addAll(client.commandLine(arguments));
         command.addAll(List.of("--user=" + user, "--bootstrap-server=" + node.bootstrap()));
         return CommandResult.of(command, "");

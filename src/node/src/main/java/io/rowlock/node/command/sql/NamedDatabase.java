@@ -1,20 +1,20 @@
 package io.rowlock.node.command.sql;
 
-import io.rowlock.protocol.message.DescribeDatabasesResponse.DescribedDatabase;
-import io.rowlock.broker.outbox.attach.DatabaseLogin;
-import io.rowlock.broker.outbox.attach.DatabaseException;
-import io.rowlock.sql.JdbcDatabaseDriver;
-import java.util.Objects;
-import java.util.function.Supplier;
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import io.rowlock.admin.CommandException;
+import io.rowlock.broker.outbox.attach.DatabaseException;
+import io.rowlock.broker.outbox.attach.DatabaseLogin;
 import io.rowlock.broker.outbox.source.OutboxSource;
 import io.rowlock.node.command.ApplicationDatabase;
 import io.rowlock.node.config.files.NodeConfigReader;
+import io.rowlock.protocol.message.DescribeDatabasesResponse.DescribedDatabase;
+import io.rowlock.sql.JdbcDatabaseDriver;
 import io.rowlock.sql.SourceSettings;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -75,7 +75,9 @@ final class NamedDatabase {
                 .filter(each -> each.name().equals(name))
                 .findFirst()
                 .orElseThrow(() -> CommandException.usage("The cluster has no database " + name + ", only "
-                        + Stream.concat(Stream.of(OutboxSource.CLUSTER), all.stream().map(DescribedDatabase::name))
+                        + Stream.concat(
+                                        Stream.of(OutboxSource.CLUSTER),
+                                        all.stream().map(DescribedDatabase::name))
                                 .collect(Collectors.joining(", "))
                         + ". Attach it with rowlock database attach."));
         String role = Objects.requireNonNullElse(username, found.username());

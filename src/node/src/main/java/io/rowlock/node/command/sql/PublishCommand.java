@@ -1,12 +1,11 @@
 package io.rowlock.node.command.sql;
 
-import io.rowlock.protocol.message.DescribeDatabasesResponse.DescribedDatabase;
-import io.rowlock.admin.Databases;
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import io.rowlock.admin.AdminSession;
 import io.rowlock.admin.CommandException;
 import io.rowlock.admin.CommandException.Reason;
 import io.rowlock.admin.Configs;
+import io.rowlock.admin.Databases;
 import io.rowlock.admin.Offsets;
 import io.rowlock.admin.TopicChanges;
 import io.rowlock.admin.Topics;
@@ -21,6 +20,7 @@ import io.rowlock.node.command.CommandSettings;
 import io.rowlock.ports.Clock;
 import io.rowlock.ports.SystemClock;
 import io.rowlock.protocol.ErrorCode;
+import io.rowlock.protocol.message.DescribeDatabasesResponse.DescribedDatabase;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -295,7 +295,8 @@ public final class PublishCommand extends ClientCommand implements Callable<Inte
                     e);
         }
         if (state.equals("42501") || state.startsWith("28")) {
-            return new CommandException(Reason.DENIED, describe(e) + " The option --username and PGPASSWORD select the login.", e);
+            return new CommandException(
+                    Reason.DENIED, describe(e) + " The option --username and PGPASSWORD select the login.", e);
         }
         return new CommandException(Reason.FAILED, describe(e), e);
     }

@@ -8,8 +8,12 @@ import java.util.List;
 public record DatabaseChange(
         String name,
         @Schema("Whether the name was not attached before.") boolean created,
-        @Schema("What has changed, such as password or functions.") List<String> changes,
-        @Schema("What the operator should know, such as a node that was down.") List<String> notes)
+
+        @Schema("What has changed, such as password or functions.")
+        List<String> changes,
+
+        @Schema("What the operator should know, such as a node that was down.")
+        List<String> notes)
         implements Result {
 
     public static DatabaseChange of(String name, AlterDatabaseResponse response) {

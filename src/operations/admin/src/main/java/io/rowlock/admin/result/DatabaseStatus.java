@@ -10,15 +10,29 @@ import org.jspecify.annotations.Nullable;
 public record DatabaseStatus(
         String name,
         @Schema("attached, paused or failing.") String state,
-        @Schema("One from a node's settings lacks its parameters.") String url,
+
+        @Schema("One from a node's settings lacks its parameters.")
+        String url,
+
         String username,
-        @Schema("The principal of all rows. Null for the role that wrote each row.") @Nullable String principal,
+
+        @Schema("The principal of all rows. Null for the role that wrote each row.") @Nullable
+        String principal,
+
         @Nullable String tableOwner,
         List<String> grantedRoles,
-        @Schema("The owner of its declaration, if rowlock apply manages it.") @Nullable String owner,
-        @Schema("Whether a node's settings attach it. Requests cannot change it then.") boolean inSettings,
-        @Schema("Null while no node relays the outbox.") @Nullable Integer relayNode,
-        @Schema("Why a node cannot use the database.") @Nullable String problem)
+
+        @Schema("The owner of its declaration, if rowlock apply manages it.") @Nullable
+        String owner,
+
+        @Schema("Whether a node's settings attach it. Requests cannot change it then.")
+        boolean inSettings,
+
+        @Schema("Null while no node relays the outbox.") @Nullable
+        Integer relayNode,
+
+        @Schema("Why a node cannot use the database.") @Nullable
+        String problem)
         implements Result {
 
     public static DatabaseStatus of(DescribedDatabase database) {

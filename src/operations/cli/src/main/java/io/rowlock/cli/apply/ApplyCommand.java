@@ -239,7 +239,8 @@ public final class ApplyCommand extends ClientCommand implements Callable<Intege
         } catch (CommandException e) {
             throw new CommandException(
                     e.reason(),
-                    e.getMessage() + " The users, ACLs and quotas are applied, but only some topics, schemas and databases."
+                    e.getMessage()
+                            + " The users, ACLs and quotas are applied, but only some topics, schemas and databases."
                             + " Run the command again to finish.",
                     e);
         }

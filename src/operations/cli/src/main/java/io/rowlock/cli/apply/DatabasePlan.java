@@ -72,7 +72,8 @@ final class DatabasePlan {
 
     private void plan(
             Database database, @Nullable DescribedDatabase before, Function<User, Optional<byte[]>> passwords) {
-        Function<User, Optional<String>> text = passwords.andThen(found -> found.map(bytes -> new String(bytes, UTF_8)));
+        Function<User, Optional<String>> text =
+                passwords.andThen(found -> found.map(bytes -> new String(bytes, UTF_8)));
         Optional<String> password = text.apply(database.login());
         User tableOwner = database.tableOwner();
         AlterDatabaseRequest request = Databases.request(DatabaseOperation.ATTACH, database.name())
@@ -81,7 +82,8 @@ final class DatabasePlan {
                 .setPassword(password.orElse(""))
                 .setPrincipal(database.principal())
                 .setTableOwner(tableOwner == null ? "" : tableOwner.name())
-                .setTableOwnerPassword(Optional.ofNullable(tableOwner).flatMap(text).orElse(""))
+                .setTableOwnerPassword(
+                        Optional.ofNullable(tableOwner).flatMap(text).orElse(""))
                 .setGrantedRoles(database.grantedRoles())
                 .setOwner(run.owner())
                 .setForce(run.takeOver());
@@ -121,7 +123,8 @@ final class DatabasePlan {
 
     private void planOmitted(String name, boolean onlyChecks) {
         if (run.keepOmitted()) {
-            note("The files omit the database " + name + ", which stays attached. To detach it, pass --owner " + run.owner() + ".");
+            note("The files omit the database " + name + ", which stays attached. To detach it, pass --owner "
+                    + run.owner() + ".");
             return;
         }
         AlterDatabaseRequest request = Databases.request(DatabaseOperation.DETACH, name);

@@ -2,7 +2,6 @@ package io.rowlock.cli.apply;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.util.Optional;
 import io.rowlock.admin.CommandException;
 import io.rowlock.cli.declaration.Declarations.User;
 import io.rowlock.cli.terminal.LineReader;
@@ -16,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -54,9 +54,8 @@ final class Passwords {
             return Optional.of(terminal.read(file.getPath(), lines -> password(file, lines)));
         }
         if (user.isRequired() && (directory != null || !onlyChecks)) {
-            throw CommandException.usage(
-                    user.location() + ": The password of " + user.name() + " must be in the file " + file
-                            + (directory == null ? ". Pass --secrets-dir DIR." : ", which does not exist."));
+            throw CommandException.usage(user.location() + ": The password of " + user.name() + " must be in the file "
+                    + file + (directory == null ? ". Pass --secrets-dir DIR." : ", which does not exist."));
         }
         return Optional.empty();
     }

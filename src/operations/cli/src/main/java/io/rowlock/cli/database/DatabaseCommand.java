@@ -52,7 +52,8 @@ public final class DatabaseCommand extends ClientCommand {
         @Option(
                 names = "--principal",
                 paramLabel = "PRINCIPAL",
-                description = "Write all rows as this principal, such as User:shop. Empty for the role that wrote each row.")
+                description =
+                        "Write all rows as this principal, such as User:shop. Empty for the role that wrote each row.")
         @Nullable
         String principal;
 
@@ -86,7 +87,10 @@ public final class DatabaseCommand extends ClientCommand {
             })
     int attach(
             @Parameters(paramLabel = "NAME", description = NAME) String name,
-            @Parameters(paramLabel = "JDBC_URL", description = "Such as jdbc:postgresql://db:5432/shop, as the nodes reach it.") String url,
+            @Parameters(
+                            paramLabel = "JDBC_URL",
+                            description = "Such as jdbc:postgresql://db:5432/shop, as the nodes reach it.")
+                    String url,
             @Mixin Login login) {
         return run(session -> {
             boolean hasTableOwner = login.tableOwner != null && !login.tableOwner.isEmpty();
@@ -98,7 +102,8 @@ public final class DatabaseCommand extends ClientCommand {
                             .setPassword(password(PASSWORD, login.username))
                             .setPrincipal(login.principal)
                             .setTableOwner(login.tableOwner)
-                            .setTableOwnerPassword(hasTableOwner ? password(TABLE_OWNER_PASSWORD, login.tableOwner) : "")
+                            .setTableOwnerPassword(
+                                    hasTableOwner ? password(TABLE_OWNER_PASSWORD, login.tableOwner) : "")
                             .setGrantedRoles(login.grantedRoles)
                             .setForce(login.takesOver));
             done(name, response, attached(name, response));
@@ -156,7 +161,12 @@ public final class DatabaseCommand extends ClientCommand {
     int pause(@Parameters(paramLabel = "NAME", description = NAME) String name) {
         return run(session -> {
             AlterDatabaseResponse response = Databases.alter(session, Databases.request(DatabaseOperation.PAUSE, name));
-            done(name, response, response.changes().isEmpty() ? "The database " + name + " is already paused." : "Paused the database " + name + ".");
+            done(
+                    name,
+                    response,
+                    response.changes().isEmpty()
+                            ? "The database " + name + " is already paused."
+                            : "Paused the database " + name + ".");
         });
     }
 
@@ -167,7 +177,12 @@ public final class DatabaseCommand extends ClientCommand {
         return run(session -> {
             AlterDatabaseResponse response = Databases.alter(
                     session, Databases.request(DatabaseOperation.RESUME, name).setForce(takesOver));
-            done(name, response, response.changes().contains("state") ? "Resumed the database " + name + "." : "The database " + name + " is not paused.");
+            done(
+                    name,
+                    response,
+                    response.changes().contains("state")
+                            ? "Resumed the database " + name + "."
+                            : "The database " + name + " is not paused.");
         });
     }
 
@@ -178,11 +193,15 @@ public final class DatabaseCommand extends ClientCommand {
             })
     int detach(
             @Parameters(paramLabel = "NAME", description = NAME) String name,
-            @Option(names = "--force", description = "Detach it although records wait, or although the nodes cannot check that.") boolean forces,
+            @Option(
+                            names = "--force",
+                            description = "Detach it although records wait, or although the nodes cannot check that.")
+                    boolean forces,
             @Mixin Confirmation confirmation) {
         return run(session -> {
             if (forces) {
-                confirmation.require(terminal, "Detach the database " + name + ", even if its waiting records then never arrive?");
+                confirmation.require(
+                        terminal, "Detach the database " + name + ", even if its waiting records then never arrive?");
             }
             AlterDatabaseResponse response = Databases.alter(
                     session, Databases.request(DatabaseOperation.DETACH, name).setForce(forces));

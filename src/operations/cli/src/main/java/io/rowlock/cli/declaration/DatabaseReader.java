@@ -28,7 +28,11 @@ final class DatabaseReader {
                 login(spec),
                 principal.isMissing() ? "" : principal.name(),
                 tableOwner.isMissing() ? null : login(tableOwner.allowOnly("username", "password")),
-                spec.get("grantedRoles").items().stream().map(Field::name).distinct().sorted().toList()));
+                spec.get("grantedRoles").items().stream()
+                        .map(Field::name)
+                        .distinct()
+                        .sorted()
+                        .toList()));
     }
 
     /** The password has no default file, because a KafkaUser with the same name would share it. */

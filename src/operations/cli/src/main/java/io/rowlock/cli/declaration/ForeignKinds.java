@@ -26,7 +26,8 @@ final class ForeignKinds {
             return STRIMZI_KINDS.matcher(kind).matches();
         }
         // Operators of PostgreSQL have a kind Database too.
-        boolean mayBeRowlocks = DidYouMean.nearest(api, List.of(Vocabulary.ROWLOCK_API)).isPresent();
+        boolean mayBeRowlocks =
+                DidYouMean.nearest(api, List.of(Vocabulary.ROWLOCK_API)).isPresent();
         List<String> ofSimilarLength = ownKinds.filter(own -> mayBeRowlocks || !own.equals(Vocabulary.DATABASE))
                 .filter(own -> Math.abs(own.length() - kind.length()) <= 1)
                 .map(own -> own.toLowerCase(Locale.ROOT))

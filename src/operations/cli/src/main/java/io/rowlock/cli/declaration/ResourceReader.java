@@ -109,6 +109,12 @@ final class ResourceReader {
 
     Declarations declarations() {
         return new Declarations(
-                topics.topics, topics.tombstones, rights.users, rights.acls, rights.quotas, schemas.ordered(), databases.databases);
+                topics.topics,
+                topics.tombstones,
+                rights.users,
+                rights.acls,
+                rights.quotas,
+                schemas.ordered(),
+                databases.databases);
     }
 }

@@ -1,8 +1,5 @@
 package io.rowlock.http.api;
 
-import io.rowlock.http.api.resources.DatabaseRoutes;
-import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 import io.rowlock.broker.outbox.source.OutboxSource;
 import io.rowlock.broker.stats.NodeStats;
 import io.rowlock.http.api.records.RecordDecoder;
@@ -15,6 +12,7 @@ import io.rowlock.http.api.resources.ClientRoutes;
 import io.rowlock.http.api.resources.ClusterRoutes;
 import io.rowlock.http.api.resources.ConfigRoutes;
 import io.rowlock.http.api.resources.ConsumerRoutes;
+import io.rowlock.http.api.resources.DatabaseRoutes;
 import io.rowlock.http.api.resources.DeletedTopicRoutes;
 import io.rowlock.http.api.resources.GroupRoutes;
 import io.rowlock.http.api.resources.LinkRoutes;
@@ -27,8 +25,9 @@ import io.rowlock.http.api.resources.UserRoutes;
 import io.vertx.core.Vertx;
 import io.vertx.ext.web.Router;
 import java.time.Duration;
-import java.util.Map;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Assembles the operations below {@code /api/v1}. {@code OpenApiDocumentTest} generates {@code openapi.yaml} from them. */
 public final class ApiRoutes {

@@ -65,7 +65,8 @@ record ApiClient(HttpFixture.Server server, @Nullable String authorization) {
         };
         RequestGateway gateway = (RequestGateway)
                 Proxy.newProxyInstance(ApiClient.class.getClassLoader(), new Class<?>[] {RequestGateway.class}, calls);
-        Router router = ApiRoutes.create(fixture.vertx(), fixture.cluster().node(1)::stats, DECODER, name -> null, LIMITS)
+        Router router = ApiRoutes.create(
+                        fixture.vertx(), fixture.cluster().node(1)::stats, DECODER, name -> null, LIMITS)
                 .router();
         router.route().order(-1).handler(context -> {
             Gateways.set(context, gateway);

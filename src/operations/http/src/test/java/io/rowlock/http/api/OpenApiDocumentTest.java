@@ -9,7 +9,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** Tests the files that are generated from the operations. To update them, use {@code -Dtest=OpenApiDocumentTest -Drowlock.docs.write=true}. */

@@ -1,9 +1,8 @@
 package io.rowlock.broker.link.control;
 
 import io.rowlock.broker.cluster.database.DatabaseDefinition;
-import io.rowlock.broker.cluster.image.MetadataImage;
-import java.util.stream.Stream;
 import io.rowlock.broker.cluster.feature.Feature;
+import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.NodeInfo;
 import io.rowlock.broker.cluster.link.LinkDefinition;
 import io.rowlock.broker.link.source.LinkKeyring;
@@ -18,6 +17,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
 
 /**
  * Both ends of the peer API LinkKeys. Each node fetches the generated keys that the stored links and databases need, whether or not it
@@ -38,7 +38,8 @@ public final class KeyExchange {
     public KeyExchange(LinkEnvironment node) {
         this.node = node;
         this.keyring = node.ports().keyring();
-        this.failures = new OutageLogger(node.clock(), LOG, "Fetching the keys of links and databases from other nodes");
+        this.failures =
+                new OutageLogger(node.clock(), LOG, "Fetching the keys of links and databases from other nodes");
     }
 
     /** Serves LinkKeys. */
@@ -75,7 +76,10 @@ public final class KeyExchange {
 
     private List<String> missing() {
         return node.isEnabled(Feature.SAFE_DEFAULTS) && keyring.canGenerate()
-                ? keyring.keys().missingIds(storedValues(node.image())).distinct().toList()
+                ? keyring.keys()
+                        .missingIds(storedValues(node.image()))
+                        .distinct()
+                        .toList()
                 : List.of();
     }
 

@@ -2,7 +2,6 @@ package io.rowlock.broker.link.source;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import java.util.concurrent.CopyOnWriteArrayList;
 import io.rowlock.ports.Disk;
 import io.rowlock.ports.SecureBytes;
 import java.io.IOException;
@@ -10,6 +9,7 @@ import java.nio.file.Path;
 import java.util.Collection;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 

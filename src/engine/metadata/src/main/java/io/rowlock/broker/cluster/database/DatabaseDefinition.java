@@ -63,7 +63,8 @@ public record DatabaseDefinition(
     }
 
     public DatabaseDefinition withPaused(boolean next) {
-        return new DatabaseDefinition(name, url, username, principal, tableOwner, grantedRoles, owner, next, credentials);
+        return new DatabaseDefinition(
+                name, url, username, principal, tableOwner, grantedRoles, owner, next, credentials);
     }
 
     public DatabaseDefinition withCredentials(String next) {

@@ -1,8 +1,8 @@
 package io.rowlock.broker.cluster.rules;
 
-import io.rowlock.broker.cluster.database.DatabaseDefinition;
 import io.rowlock.broker.cluster.backup.BackupState;
 import io.rowlock.broker.cluster.backup.RestoreOrigin;
+import io.rowlock.broker.cluster.database.DatabaseDefinition;
 import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.feature.FeatureRules;
 import io.rowlock.broker.cluster.image.MetadataEntries;

@@ -37,7 +37,8 @@ record Attachment(DatabaseDefinition definition, DatabaseLogin login, List<Strin
         DatabaseDefinition before = stored != null
                 ? stored
                 : new DatabaseDefinition(request.name(), "", "", "", "", List.of(), "", false, "");
-        // A pipeline also applies its files to a cluster that was restored for a test, so only an operator ends that pause.
+        // A pipeline also applies its files to a cluster that was restored for a test, so only an operator ends that
+        // pause.
         boolean endsRestore = before.credentials().isEmpty() && request.owner() == null;
         DatabaseDefinition wanted = new DatabaseDefinition(
                 request.name(),
@@ -49,8 +50,8 @@ record Attachment(DatabaseDefinition definition, DatabaseLogin login, List<Strin
                 text("owner", Objects.requireNonNullElse(request.owner(), before.owner())),
                 before.paused() && !endsRestore,
                 before.credentials());
-        DatabaseLogin login =
-                DatabaseLogin.of(wanted, password(request.password()), tableOwnerPassword(request, wanted, storedLogin));
+        DatabaseLogin login = DatabaseLogin.of(
+                wanted, password(request.password()), tableOwnerPassword(request, wanted, storedLogin));
         return new Attachment(wanted, login, stored == null ? List.of() : changes(stored, storedLogin, wanted, login));
     }
 
@@ -69,8 +70,8 @@ record Attachment(DatabaseDefinition definition, DatabaseLogin login, List<Strin
             return password(request.tableOwnerPassword());
         }
         if (storedLogin == null || !storedLogin.url().equals(wanted.url())) {
-            throw DatabaseException.invalid(
-                    "give the table owner " + wanted.tableOwner() + " and its password again, or an empty one to remove it");
+            throw DatabaseException.invalid("give the table owner " + wanted.tableOwner()
+                    + " and its password again, or an empty one to remove it");
         }
         return storedLogin.tableOwnerPassword();
     }
@@ -88,7 +89,8 @@ record Attachment(DatabaseDefinition definition, DatabaseLogin login, List<Strin
         isSame.put(
                 "table owner",
                 stored.tableOwner().equals(wanted.tableOwner())
-                        && (storedLogin == null || storedLogin.tableOwnerPassword().equals(login.tableOwnerPassword())));
+                        && (storedLogin == null
+                                || storedLogin.tableOwnerPassword().equals(login.tableOwnerPassword())));
         isSame.put("granted roles", stored.grantedRoles().equals(wanted.grantedRoles()));
         isSame.put("owner", stored.owner().equals(wanted.owner()));
         isSame.put("state", stored.paused() == wanted.paused());
@@ -100,7 +102,11 @@ record Attachment(DatabaseDefinition definition, DatabaseLogin login, List<Strin
         if (names.size() > ROLES_MAX) {
             throw DatabaseException.invalid("the request grants access to more than " + ROLES_MAX + " roles");
         }
-        return names.stream().map(name -> role("granted role", name)).distinct().sorted().toList();
+        return names.stream()
+                .map(name -> role("granted role", name))
+                .distinct()
+                .sorted()
+                .toList();
     }
 
     private static String role(String subject, String name) {
@@ -112,8 +118,8 @@ record Attachment(DatabaseDefinition definition, DatabaseLogin login, List<Strin
 
     private static String text(String subject, String value) {
         if (value.length() > TEXT_CHARS_MAX || value.chars().anyMatch(Character::isISOControl)) {
-            throw DatabaseException.invalid(
-                    "the " + subject + " must have at most " + TEXT_CHARS_MAX + " characters, and no control character");
+            throw DatabaseException.invalid("the " + subject + " must have at most " + TEXT_CHARS_MAX
+                    + " characters, and no control character");
         }
         return value;
     }

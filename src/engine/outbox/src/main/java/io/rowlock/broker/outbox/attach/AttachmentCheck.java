@@ -26,7 +26,8 @@ record AttachmentCheck(BrokerContext node, DatabaseSurvey survey, LocalDatabases
         DatabaseLogin login = wanted.login();
         return survey.logIn(login.url(), login.username(), login.password())
                 .thenCompose(identities -> logInAsTableOwner(login)
-                        .thenCompose(done -> database.inspect(wanted.definition().grantedRoles()))
+                        .thenCompose(
+                                done -> database.inspect(wanted.definition().grantedRoles()))
                         .thenCompose(state -> {
                             if (state.isReplica()) {
                                 requireStandbyCluster();
@@ -73,8 +74,9 @@ record AttachmentCheck(BrokerContext node, DatabaseSurvey survey, LocalDatabases
                     "the cluster " + other + " relays this database's outbox. Detach the database there first");
         }
         if (!takesOver && !isSuccessorOf(other)) {
-            throw DatabaseException.invalid("the cluster " + other + " has relayed this database's outbox, and may only be"
-                    + " down or have paused it. Detach the database there. If that cluster will not use it again, pass --take-over");
+            throw DatabaseException.invalid(
+                    "the cluster " + other + " has relayed this database's outbox, and may only be"
+                            + " down or have paused it. Detach the database there. If that cluster will not use it again, pass --take-over");
         }
     }
 
@@ -89,7 +91,8 @@ record AttachmentCheck(BrokerContext node, DatabaseSurvey survey, LocalDatabases
     /** Two relays of one node would take the lease from each other, and could write the rows as different principals. */
     private CompletionStage<?> compareWithAttached(
             DatabaseLogin login, Collection<String> identities, List<DescribedDatabase> attached) {
-        if (attached.stream().anyMatch(each -> each.name().equals(login.name()) && each.url().equals(login.url()))) {
+        if (attached.stream()
+                .anyMatch(each -> each.name().equals(login.name()) && each.url().equals(login.url()))) {
             return CompletableFuture.completedFuture(null);
         }
         for (DescribedDatabase other : attached) {
@@ -97,25 +100,31 @@ record AttachmentCheck(BrokerContext node, DatabaseSurvey survey, LocalDatabases
                 throw attachedAs(other.name());
             }
         }
-        // A database that this node cannot reach now is not the one that it has just reached, unless only its login is broken.
-        return Stages.forEach(local.withLogin().entrySet(), other -> other.getValue()
-                .identify()
-                .handle((identity, unreachable) -> Optional.ofNullable(identity).map(identities::contains))
-                .thenCompose(isSame -> {
-                    boolean hasSameName = other.getKey().equals(login.name());
-                    if (!hasSameName && isSame.orElse(false)) {
-                        throw attachedAs(other.getKey());
-                    }
-                    return hasSameName && !isSame.orElse(true)
-                            ? other.getValue().waitingRecords().thenApply(AttachmentCheck::requireNoneLeftBehind)
-                            : CompletableFuture.completedFuture("");
-                }));
+        // A database that this node cannot reach now is not the one that it has just reached, unless only its login is
+        // broken.
+        return Stages.forEach(
+                local.withLogin().entrySet(),
+                other -> other.getValue()
+                        .identify()
+                        .handle((identity, unreachable) ->
+                                Optional.ofNullable(identity).map(identities::contains))
+                        .thenCompose(isSame -> {
+                            boolean hasSameName = other.getKey().equals(login.name());
+                            if (!hasSameName && isSame.orElse(false)) {
+                                throw attachedAs(other.getKey());
+                            }
+                            return hasSameName && !isSame.orElse(true)
+                                    ? other.getValue()
+                                            .waitingRecords()
+                                            .thenApply(AttachmentCheck::requireNoneLeftBehind)
+                                    : CompletableFuture.completedFuture("");
+                        }));
     }
 
     private static String requireNoneLeftBehind(String waiting) {
         if (!waiting.isEmpty()) {
-            throw DatabaseException.invalid("the URL leads to another database, and the present one still has " + waiting
-                    + ". If the new one is its copy, first run rowlock database detach with --force");
+            throw DatabaseException.invalid("the URL leads to another database, and the present one still has "
+                    + waiting + ". If the new one is its copy, first run rowlock database detach with --force");
         }
         return waiting;
     }

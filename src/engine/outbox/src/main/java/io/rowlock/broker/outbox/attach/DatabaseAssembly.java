@@ -52,7 +52,9 @@ public final class DatabaseAssembly implements FeatureAssembly {
         Running parts = running;
         return parts == null
                 ? CompletableFuture.completedFuture(new DescribeDatabasesResponse())
-                : parts.local().describe(request.metadataVersion()).thenApply(new DescribeDatabasesResponse()::setDatabases);
+                : parts.local()
+                        .describe(request.metadataVersion())
+                        .thenApply(new DescribeDatabasesResponse()::setDatabases);
     }
 
     private CompletionStage<ProbeDatabaseResponse> probe(ProbeDatabaseRequest request) {
@@ -94,7 +96,8 @@ public final class DatabaseAssembly implements FeatureAssembly {
     }
 
     /** Only a successful request has a URL that was checked for passwords. */
-    private static void audit(AlterDatabaseRequest request, AlterDatabaseResponse response, ChangeAudit.Attempts attempts) {
+    private static void audit(
+            AlterDatabaseRequest request, AlterDatabaseResponse response, ChangeAudit.Attempts attempts) {
         DatabaseOperation operation = DatabaseOperation.forCode(request.operation());
         if (operation != null && !request.validateOnly()) {
             boolean showsLogin = operation == DatabaseOperation.ATTACH && response.errorCode() == 0;

@@ -104,8 +104,9 @@ final class DatabaseChanges {
             this.before = before;
             this.attached = attached;
             this.stored = before.get(name);
-            this.storedLogin =
-                    stored == null ? null : DatabaseLogin.decrypt(stored, cipher).orElse(null);
+            this.storedLogin = stored == null
+                    ? null
+                    : DatabaseLogin.decrypt(stored, cipher).orElse(null);
         }
 
         CompletionStage<AlterDatabaseResponse> run(DatabaseOperation operation) {
@@ -119,13 +120,12 @@ final class DatabaseChanges {
                 throw DatabaseException.invalid("a node's settings attach it, as rowlock.outbox.sources." + name
                         + ". Remove them, and restart the nodes one at a time");
             }
-            CompletionStage<?> done =
-                    switch (operation) {
-                        case ATTACH -> attach();
-                        case DETACH -> detach(existing());
-                        case PAUSE -> pause(existing());
-                        case RESUME -> resume(existing());
-                    };
+            CompletionStage<?> done = switch (operation) {
+                case ATTACH -> attach();
+                case DETACH -> detach(existing());
+                case PAUSE -> pause(existing());
+                case RESUME -> resume(existing());
+            };
             return done.thenApply(any -> new AlterDatabaseResponse()
                     .setCreated(stored == null)
                     .setChanges(changes)
@@ -139,7 +139,8 @@ final class DatabaseChanges {
         private DatabaseDefinition existing() {
             if (stored == null) {
                 throw new DatabaseException(
-                        ErrorCode.RESOURCE_NOT_FOUND, "no database with this name is attached. Run rowlock database list");
+                        ErrorCode.RESOURCE_NOT_FOUND,
+                        "no database with this name is attached. Run rowlock database list");
             }
             return stored;
         }
@@ -149,12 +150,16 @@ final class DatabaseChanges {
             if (stored == null && before.size() >= DATABASES_MAX) {
                 throw DatabaseException.invalid("a cluster has at most " + DATABASES_MAX + " attached databases");
             }
-            if (stored != null && !stored.owner().isEmpty() && !stored.owner().equals(wanted.definition().owner()) && !request.force()) {
+            if (stored != null
+                    && !stored.owner().isEmpty()
+                    && !stored.owner().equals(wanted.definition().owner())
+                    && !request.force()) {
                 throw DatabaseException.invalid("the owner " + stored.owner()
                         + " declares this database. Remove it from one set of files, or pass --take-over");
             }
             if (wanted.definition().paused()) {
-                notes.add("The database " + name + " stays paused. To serve it, run rowlock database resume " + name + ".");
+                notes.add("The database " + name + " stays paused. To serve it, run rowlock database resume " + name
+                        + ".");
             }
             CompletionStage<?> done = serve(wanted);
             // An application's database that is down must not stop a pipeline that leaves it as it is.
@@ -169,7 +174,8 @@ final class DatabaseChanges {
             if (storedLogin == null) {
                 throw DatabaseException.invalid(LocalDatabases.missingPassword(paused));
             }
-            return serve(new Attachment(paused.withPaused(false), storedLogin, paused.paused() ? List.of("state") : List.of()));
+            return serve(new Attachment(
+                    paused.withPaused(false), storedLogin, paused.paused() ? List.of("state") : List.of()));
         }
 
         /** A paused database may belong to another cluster, so only resuming it installs the functions. */
@@ -214,7 +220,8 @@ final class DatabaseChanges {
         private CompletionStage<?> detach(DatabaseDefinition definition) {
             AttachedDatabase database = storedLogin == null ? null : driver.of(storedLogin);
             CompletionStage<String> waiting = database == null
-                    ? CompletableFuture.failedFuture(DatabaseException.invalid(LocalDatabases.missingPassword(definition)))
+                    ? CompletableFuture.failedFuture(
+                            DatabaseException.invalid(LocalDatabases.missingPassword(definition)))
                     : database.waitingRecords();
             return waiting.handle((records, failure) -> {
                         if (failure != null) {
@@ -233,7 +240,8 @@ final class DatabaseChanges {
 
         private void rejectUnlessForced(String reason) {
             if (!request.force()) {
-                throw DatabaseException.invalid(reason + ". To detach it anyway, run rowlock database detach with --force");
+                throw DatabaseException.invalid(
+                        reason + ". To detach it anyway, run rowlock database detach with --force");
             }
         }
 
@@ -248,7 +256,8 @@ final class DatabaseChanges {
             return database.release(node.image().clusterId())
                     .thenCompose(released -> database.waitingRecords())
                     .handle((records, failure) -> failure != null
-                            ? notes.add("The last check of " + name + " has failed: " + DatabaseException.reason(failure) + ".")
+                            ? notes.add("The last check of " + name + " has failed: "
+                                    + DatabaseException.reason(failure) + ".")
                             : !records.isEmpty()
                                     && notes.add("The database " + name + " has " + records
                                             + ", which no node relays until you attach it again."));
@@ -257,7 +266,8 @@ final class DatabaseChanges {
         private CompletionStage<Void> commit(Consumer<EntryEditor> change, boolean hasPassword) {
             return node.access()
                     .transact(entries -> {
-                        boolean isUnchanged = entries.get(DatabaseDefinition.STORED).equals(before);
+                        boolean isUnchanged =
+                                entries.get(DatabaseDefinition.STORED).equals(before);
                         if (isUnchanged) {
                             change.accept(entries);
                         }

@@ -64,8 +64,8 @@ record DatabaseSurvey(BrokerContext node) {
 
     private static DescribeDatabasesResponse merge(List<DescribeDatabasesResponse> responses) {
         Map<String, DescribedDatabase> byName = new TreeMap<>();
-        responses.forEach(
-                response -> response.databases().forEach(each -> byName.merge(each.name(), each, DatabaseSurvey::merge)));
+        responses.forEach(response ->
+                response.databases().forEach(each -> byName.merge(each.name(), each, DatabaseSurvey::merge)));
         return new DescribeDatabasesResponse()
                 .setDatabases(List.copyOf(byName.values()))
                 .setUnreachableNodes(responses.stream()
@@ -100,9 +100,11 @@ record DatabaseSurvey(BrokerContext node) {
                         .thenCompose(paused -> awaitApplied(name, true, polls - 1));
             }
             List<String> notes = new ArrayList<>();
-            withoutKey.ifPresent(each -> notes.add("A node has not received the password's key yet. Run rowlock doctor."));
+            withoutKey.ifPresent(
+                    each -> notes.add("A node has not received the password's key yet. Run rowlock doctor."));
             node.image().nodes().stream()
-                    .filter(each -> !each.isServing() || found.unreachableNodes().contains(each.id()))
+                    .filter(each ->
+                            !each.isServing() || found.unreachableNodes().contains(each.id()))
                     .forEach(each -> notes.add(
                             "Node " + each.id() + " is down or unreachable, and applies the change when it returns."));
             return CompletableFuture.completedFuture(notes);
@@ -114,20 +116,22 @@ record DatabaseSurvey(BrokerContext node) {
         ProbeDatabaseRequest request =
                 new ProbeDatabaseRequest().setUrl(url).setUsername(username).setPassword(password);
         Map<Integer, String> identities = new ConcurrentSkipListMap<>();
-        return Stages.forEach(runningNodes(), id -> node.peers()
-                        .send(id, ApiKey.PROBE_DATABASE, request, ProbeDatabaseResponse.class, LOGIN_TIMEOUT)
-                        .handle((response, failure) -> {
-                            if (failure != null) {
-                                throw DatabaseException.retriable(
-                                        "node " + id + " has not confirmed its login: " + OutageLogger.reason(failure));
-                            }
-                            if (response.errorMessage() != null) {
-                                throw DatabaseException.invalid(
-                                        "node " + id + " cannot log in as " + username + ": " + response.errorMessage());
-                            }
-                            identities.put(id, response.identity());
-                            return id;
-                        }))
+        return Stages.forEach(
+                        runningNodes(),
+                        id -> node.peers()
+                                .send(id, ApiKey.PROBE_DATABASE, request, ProbeDatabaseResponse.class, LOGIN_TIMEOUT)
+                                .handle((response, failure) -> {
+                                    if (failure != null) {
+                                        throw DatabaseException.retriable("node " + id
+                                                + " has not confirmed its login: " + OutageLogger.reason(failure));
+                                    }
+                                    if (response.errorMessage() != null) {
+                                        throw DatabaseException.invalid("node " + id + " cannot log in as " + username
+                                                + ": " + response.errorMessage());
+                                    }
+                                    identities.put(id, response.identity());
+                                    return id;
+                                }))
                 .thenApply(all -> identities);
     }
 }

@@ -53,11 +53,12 @@ final class KeyRenewal {
     }
 
     private CompletionStage<Void> renew(DatabaseDefinition stored, DatabaseLogin login) {
-        return login.encryptInto(stored, cipher).thenCompose(renewed -> node.access().updateEntries(entries -> {
-            if (stored.equals(entries.get(DatabaseDefinition.STORED).get(stored.name()))) {
-                renewed.storeIn(entries);
-            }
-        }));
+        return login.encryptInto(stored, cipher)
+                .thenCompose(renewed -> node.access().updateEntries(entries -> {
+                    if (stored.equals(entries.get(DatabaseDefinition.STORED).get(stored.name()))) {
+                        renewed.storeIn(entries);
+                    }
+                }));
     }
 
     /** The operator keeps the previous key until this warning ends. */

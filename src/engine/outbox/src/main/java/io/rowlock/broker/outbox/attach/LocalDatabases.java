@@ -139,9 +139,8 @@ final class LocalDatabases {
 
     private DescribedDatabase describe(String name, Local local) {
         DatabaseDefinition stored = local.stored();
-        DatabaseLogin shown = stored == null
-                ? Objects.requireNonNull(local.database()).shown()
-                : DatabaseLogin.of(stored, "", "");
+        DatabaseLogin shown =
+                stored == null ? Objects.requireNonNull(local.database()).shown() : DatabaseLogin.of(stored, "", "");
         OutboxRelay relay = ports.relays().relay(name);
         String problem = relay == null ? local.problem() : Objects.requireNonNullElse(relay.problem(), "");
         return new DescribedDatabase()
@@ -178,13 +177,15 @@ final class LocalDatabases {
                         "",
                         "The database " + name + " is paused, so its rows wait, and no table or inbox is filled.");
             } else if (local.database() == null) {
-                alerts.report(AlertKind.OUTBOX_FAILING, "", "Outbox " + name + " has no relay: " + local.problem() + ".");
+                alerts.report(
+                        AlertKind.OUTBOX_FAILING, "", "Outbox " + name + " has no relay: " + local.problem() + ".");
             } else if (local.stored() == null && stored.containsKey(name)) {
                 alerts.report(
                         AlertKind.OUTBOX_FAILING,
                         "",
-                        "The database " + name + " was attached with a command, but the node uses rowlock.outbox.sources."
-                                + name + " instead. Remove those settings, or run rowlock database detach.");
+                        "The database " + name
+                                + " was attached with a command, but the node uses rowlock.outbox.sources." + name
+                                + " instead. Remove those settings, or run rowlock database detach.");
             }
         });
     }

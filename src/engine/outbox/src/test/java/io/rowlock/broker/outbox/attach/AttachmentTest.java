@@ -10,12 +10,16 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class AttachmentTest {
-    private static final DatabaseDefinition STORED =
-            new DatabaseDefinition("shop", "url", "relay", "User:shop", "tables", List.of("app"), "chart", false, "encrypted");
+    private static final DatabaseDefinition STORED = new DatabaseDefinition(
+            "shop", "url", "relay", "User:shop", "tables", List.of("app"), "chart", false, "encrypted");
     private static final DatabaseLogin LOGIN = DatabaseLogin.of(STORED, "old", "of-tables");
 
     private static AlterDatabaseRequest request() {
-        return new AlterDatabaseRequest().setName("shop").setUrl("url").setUsername("relay").setPassword("new");
+        return new AlterDatabaseRequest()
+                .setName("shop")
+                .setUrl("url")
+                .setUsername("relay")
+                .setPassword("new");
     }
 
     @Test
@@ -44,21 +48,32 @@ class AttachmentTest {
     void onlyAnOperatorEndsThePauseAfterARestore() {
         DatabaseDefinition restored = STORED.withPaused(true).withCredentials("");
 
-        assertThat(Attachment.of(request().setTableOwner(""), restored, null).definition().paused()).isFalse();
-        assertThat(Attachment.of(request().setTableOwner("").setOwner("chart"), restored, null).definition().paused()).isTrue();
-        assertThat(Attachment.of(request(), STORED.withPaused(true), LOGIN).definition().paused()).isTrue();
+        assertThat(Attachment.of(request().setTableOwner(""), restored, null)
+                        .definition()
+                        .paused())
+                .isFalse();
+        assertThat(Attachment.of(request().setTableOwner("").setOwner("chart"), restored, null)
+                        .definition()
+                        .paused())
+                .isTrue();
+        assertThat(Attachment.of(request(), STORED.withPaused(true), LOGIN)
+                        .definition()
+                        .paused())
+                .isTrue();
     }
 
     @Test
     void inputsHaveLimits() {
-        List<String> roles = IntStream.range(0, 101).mapToObj(number -> "role" + number).toList();
+        List<String> roles =
+                IntStream.range(0, 101).mapToObj(number -> "role" + number).toList();
         AlterDatabaseRequest longest = request()
                 .setUrl("u".repeat(2_000))
                 .setUsername("r".repeat(63))
                 .setPassword("p".repeat(4_096))
                 .setGrantedRoles(roles.subList(0, 100));
 
-        assertThat(Attachment.of(longest, null, null).definition().grantedRoles()).hasSize(100);
+        assertThat(Attachment.of(longest, null, null).definition().grantedRoles())
+                .hasSize(100);
         assertThat(List.of(
                         request().setUrl("u".repeat(2_001)),
                         request().setUrl("a\nb"),
@@ -68,7 +83,7 @@ class AttachmentTest {
                         request().setPassword("a\0b"),
                         request().setTableOwnerPassword("unused"),
                         request().setGrantedRoles(roles)))
-                .allSatisfy(invalid ->
-                        assertThatThrownBy(() -> Attachment.of(invalid, null, null)).isInstanceOf(DatabaseException.class));
+                .allSatisfy(invalid -> assertThatThrownBy(() -> Attachment.of(invalid, null, null))
+                        .isInstanceOf(DatabaseException.class));
     }
 }

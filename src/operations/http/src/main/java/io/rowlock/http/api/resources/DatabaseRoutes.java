@@ -28,13 +28,25 @@ public final class DatabaseRoutes {
             "takeOver", "Confirm that the cluster which relayed the outbox last will not use the database again.");
 
     record DatabaseLogin(
-            @Schema("Such as jdbc:postgresql://db:5432/shop.") @Input(required = true, notEmpty = true, maxLength = 2_000) String url,
-            @Schema("A role that owns the schema rowlock, or may create it.") @Input(required = true, notEmpty = true) String username,
+            @Schema("Such as jdbc:postgresql://db:5432/shop.")
+            @Input(required = true, notEmpty = true, maxLength = 2_000)
+            String url,
+
+            @Schema("A role that owns the schema rowlock, or may create it.") @Input(required = true, notEmpty = true)
+            String username,
+
             @Input(required = true, maxLength = 4_096) String password,
-            @Schema("The principal of all rows, such as User:shop. Empty for the role that wrote each row.") @Nullable String principal,
-            @Schema("The login for the tables of rowlock.materialize_as_owner. Empty for none.") @Nullable String tableOwner,
+
+            @Schema("The principal of all rows, such as User:shop. Empty for the role that wrote each row.") @Nullable
+            String principal,
+
+            @Schema("The login for the tables of rowlock.materialize_as_owner. Empty for none.") @Nullable
+            String tableOwner,
+
             @Input(maxLength = 4_096) @Nullable String tableOwnerPassword,
-            @Schema("The roles that may call Rowlock's functions. A role that is left out keeps its access.") @Nullable List<String> grantedRoles) {}
+
+            @Schema("The roles that may call Rowlock's functions. A role that is left out keeps its access.") @Nullable
+            List<String> grantedRoles) {}
 
     private DatabaseRoutes() {}
 
@@ -56,7 +68,10 @@ public final class DatabaseRoutes {
                 .returns(
                         DatabaseChange.class,
                         "The database is detached.",
-                        call -> alter(call, request(call, DatabaseOperation.DETACH).setForce(call.parameters().get(FORCE))));
+                        call -> alter(
+                                call,
+                                request(call, DatabaseOperation.DETACH)
+                                        .setForce(call.parameters().get(FORCE))));
         api.post("/databases/{database}/pause", "pauseDatabase", "Stop using a database until it is resumed")
                 .description(TO_CHANGE + " Its rows wait meanwhile.")
                 .returns(
@@ -70,12 +85,17 @@ public final class DatabaseRoutes {
                         DatabaseChange.class,
                         "The nodes serve the database.",
                         call -> alter(
-                                call, request(call, DatabaseOperation.RESUME).setForce(call.parameters().get(TAKE_OVER))));
+                                call,
+                                request(call, DatabaseOperation.RESUME)
+                                        .setForce(call.parameters().get(TAKE_OVER))));
     }
 
     private static PartialPage<DatabaseStatus> list(Call call) {
         DescribeDatabasesResponse found = Databases.list(call.session());
-        return call.parameters().page(found.databases()).map(DatabaseStatus::of).withUnreachable(found.unreachableNodes());
+        return call.parameters()
+                .page(found.databases())
+                .map(DatabaseStatus::of)
+                .withUnreachable(found.unreachableNodes());
     }
 
     private static DatabaseChange attach(Call call, DatabaseLogin login) {

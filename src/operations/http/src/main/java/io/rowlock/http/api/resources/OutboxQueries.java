@@ -1,6 +1,5 @@
 package io.rowlock.http.api.resources;
 
-import java.util.function.Function;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.rowlock.admin.CommandException;
 import io.rowlock.admin.json.Int64;
@@ -20,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Reads an outbox's tables, resolves its parked rows and cancels its scheduled records, over a connection that lasts for one request. Shows only topics that the user may describe. */

@@ -1,6 +1,5 @@
 package io.rowlock.http.api.resources;
 
-import java.util.function.Function;
 import io.rowlock.admin.json.Schema;
 import io.rowlock.broker.metrics.BrokerMetrics;
 import io.rowlock.broker.metrics.Metric;
@@ -15,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -51,7 +51,8 @@ public final class OutboxRoutes {
     private OutboxRoutes() {}
 
     /** @param databases returns an outbox's database, or null unless this node serves it */
-    public static void register(Routes routes, Supplier<NodeStats> stats, Function<String, @Nullable OutboxDatabase> databases) {
+    public static void register(
+            Routes routes, Supplier<NodeStats> stats, Function<String, @Nullable OutboxDatabase> databases) {
         OutboxQueries queries = new OutboxQueries(databases);
         OperationGroup api = routes.group("Outboxes");
         api.get("/outboxes", "listOutboxes", "List the outboxes, with their relays' metrics")
