@@ -922,6 +922,93 @@ paths:
       responses:
         '204': {description: The key continues with its next record.}
         default: {$ref: '#/components/responses/Problem'}
+  /databases:
+    get:
+      operationId: listDatabases
+      tags: [Databases]
+      summary: List the applications' databases that are attached
+      description: Needs Describe on the cluster.
+      parameters:
+      - {$ref: '#/components/parameters/skip'}
+      - {$ref: '#/components/parameters/limit'}
+      responses:
+        '200':
+          description: A page, by name.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/DatabasePage'}
+        default: {$ref: '#/components/responses/Problem'}
+  /databases/{database}:
+    parameters:
+    - {$ref: '#/components/parameters/database'}
+    put:
+      operationId: attachDatabase
+      tags: [Databases]
+      summary: Attach a database, or change its login
+      description: Needs Alter on the cluster. Every running node logs in first, and one installs or updates the functions. An optional field that is absent keeps its value.
+      parameters:
+      - {$ref: '#/components/parameters/takeOver'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/DatabaseLogin'}
+      responses:
+        '200':
+          description: The database is attached.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/DatabaseChange'}
+        default: {$ref: '#/components/responses/Problem'}
+    delete:
+      operationId: detachDatabase
+      tags: [Databases]
+      summary: Detach a database
+      description: Needs Alter on the cluster. Fails while outbox rows or scheduled records wait. It deletes none of them.
+      parameters:
+      - name: force
+        in: query
+        description: Detach it although records wait, or although the nodes cannot check that.
+        schema: {type: boolean, default: false}
+      responses:
+        '200':
+          description: The database is detached.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/DatabaseChange'}
+        default: {$ref: '#/components/responses/Problem'}
+  /databases/{database}/pause:
+    parameters:
+    - {$ref: '#/components/parameters/database'}
+    post:
+      operationId: pauseDatabase
+      tags: [Databases]
+      summary: Stop using a database until it is resumed
+      description: Needs Alter on the cluster. Its rows wait meanwhile.
+      responses:
+        '200':
+          description: The database is paused.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/DatabaseChange'}
+        default: {$ref: '#/components/responses/Problem'}
+  /databases/{database}/resume:
+    parameters:
+    - {$ref: '#/components/parameters/database'}
+    post:
+      operationId: resumeDatabase
+      tags: [Databases]
+      summary: Use a paused database again
+      description: Needs Alter on the cluster. It makes the same checks as attaching.
+      parameters:
+      - {$ref: '#/components/parameters/takeOver'}
+      responses:
+        '200':
+          description: The nodes serve the database.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/DatabaseChange'}
+        default: {$ref: '#/components/responses/Problem'}
   /links:
     get:
       operationId: listLinks
@@ -1375,6 +1462,11 @@ components:
       in: query
       description: The cursor of an earlier response. It overrides `from` for the partitions that it covers.
       schema: {type: string, maxLength: 32768}
+    database:
+      name: database
+      in: path
+      required: true
+      schema: {type: string, minLength: 1, maxLength: 1000}
     descending:
       name: descending
       in: query
@@ -1490,6 +1582,11 @@ components:
       schema:
         type: string
         enum: [lagRecords, lagMs]
+    takeOver:
+      name: takeOver
+      in: query
+      description: Confirm that the cluster which relayed the outbox last will not use the database again.
+      schema: {type: boolean, default: false}
     timeLag:
       name: timeLag
       in: query
@@ -1557,7 +1654,7 @@ components:
           enum: [critical, warning]
         kind:
           type: string
-          enum: [node-down, node-unreachable, lease-lost, roll-call, commits-failing, requests-failing, task-failing, conflicting-settings, disk-full, disk-filling, slow-disk, node-demoted, node-restarting, super-users-only, ineffective-acl, offline-partitions, offline-replicas, under-min-isr, under-replicated-partitions, long-transaction, too-many-producers, compaction-failing, damaged-replica, unrepairable-records, scrub-overdue, deletion-delayed, consumer-stalled, consumer-near-retention, consumer-overtaken, consumer-beyond-end, unknown-retention-consumer, dead-letters-failing, unhandled-dead-letters, database-login-failing, certificate-expiring, certificate-expired, connection-limit, sql-rights, outbox-failing, outbox-delayed, outbox-parked, sink-problem, sink-parked, inbox-full, inbox-stalled, inbox-keys-held, inbox-keys-waiting, link-problems, link-delayed, backup-problem, bucket-failing, topic-restore-failing, topic-awaits-restore, partition-downloading, dropping-records, data-loss, hidden-problems]
+          enum: [node-down, node-unreachable, lease-lost, roll-call, commits-failing, requests-failing, task-failing, conflicting-settings, disk-full, disk-filling, slow-disk, node-demoted, node-restarting, super-users-only, ineffective-acl, offline-partitions, offline-replicas, under-min-isr, under-replicated-partitions, long-transaction, too-many-producers, compaction-failing, damaged-replica, unrepairable-records, scrub-overdue, deletion-delayed, consumer-stalled, consumer-near-retention, consumer-overtaken, consumer-beyond-end, unknown-retention-consumer, dead-letters-failing, unhandled-dead-letters, database-login-failing, certificate-expiring, certificate-expired, connection-limit, sql-rights, database-paused, outbox-failing, outbox-delayed, outbox-parked, sink-problem, sink-parked, inbox-full, inbox-stalled, inbox-keys-held, inbox-keys-waiting, link-problems, link-delayed, backup-problem, bucket-failing, topic-restore-failing, topic-awaits-restore, partition-downloading, dropping-records, data-loss, hidden-problems]
         message: {type: string}
         remedy: {description: What to do., type: string}
         node:
@@ -1772,6 +1869,78 @@ components:
       properties:
         producer: {description: The value for the field `producer` of `produceRecords`., type: string}
         expiresAt: {description: 'Milliseconds since 1970. From then on, requests and their repeats are rejected.', $ref: '#/components/schemas/Int64'}
+    Database:
+      type: object
+      required: [name, state, url, username, principal, tableOwner, grantedRoles, owner, inSettings, relayNode, problem]
+      properties:
+        name: {type: string}
+        state: {description: 'attached, paused or failing.', type: string}
+        url: {description: One from a node's settings lacks its parameters., type: string}
+        username: {type: string}
+        principal:
+          description: The principal of all rows. Null for the role that wrote each row.
+          type: [string, 'null']
+        tableOwner:
+          type: [string, 'null']
+        grantedRoles:
+          type: array
+          items: {type: string}
+        owner:
+          description: The owner of its declaration, if rowlock apply manages it.
+          type: [string, 'null']
+        inSettings: {description: Whether a node's settings attach it. Requests cannot change it then., type: boolean}
+        relayNode:
+          description: Null while no node relays the outbox.
+          type: [integer, 'null']
+        problem:
+          description: Why a node cannot use the database.
+          type: [string, 'null']
+    DatabaseChange:
+      type: object
+      required: [name, created, changes, notes]
+      properties:
+        name: {type: string}
+        created: {description: Whether the name was not attached before., type: boolean}
+        changes:
+          description: What has changed, such as password or functions.
+          type: array
+          items: {type: string}
+        notes:
+          description: What the operator should know, such as a node that was down.
+          type: array
+          items: {type: string}
+    DatabaseLogin:
+      type: object
+      required: [url, username, password, principal, tableOwner, grantedRoles]
+      properties:
+        url: {description: 'Such as jdbc:postgresql://db:5432/shop.', type: string, minLength: 1, maxLength: 2000}
+        username: {description: 'A role that owns the schema rowlock, or may create it.', type: string, minLength: 1, maxLength: 1000}
+        password: {type: string, maxLength: 4096}
+        principal:
+          description: The principal of all rows, such as User:shop. Empty for the role that wrote each row.
+          type: [string, 'null']
+        tableOwner:
+          description: The login for the tables of rowlock.materialize_as_owner. Empty for none.
+          type: [string, 'null']
+        tableOwnerPassword:
+          type: [string, 'null']
+          maxLength: 4096
+        grantedRoles:
+          description: The roles that may call Rowlock's functions. A role that is left out keeps its access.
+          type: [array, 'null']
+          items: {type: string}
+    DatabasePage:
+      type: object
+      required: [items, total, unreachableNodes]
+      properties:
+        items:
+          type: array
+          items: {$ref: '#/components/schemas/Database'}
+        total: {type: integer}
+        unreachableNodes:
+          description: Nodes whose items are missing.
+          type: array
+          items: {type: integer}
     DeadLetter:
       description: The origin of a record that has dead-letter headers, and can be redriven.
       type: object

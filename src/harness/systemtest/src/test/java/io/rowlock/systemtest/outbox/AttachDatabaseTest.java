@@ -187,7 +187,10 @@ class AttachDatabaseTest {
 
         produceAndAwait();
         assertThat(attach("shop", url, "relay", SECOND)).contains("'changes':[]");
-        assertThat(list()).contains("'principal':'User:admin'");
+        assertThat(list()).contains("'principal':'User:admin'", "'grantedRoles':['shop']");
+        Map<String, Object> granting = new HashMap<>(login(url, "relay", SECOND));
+        granting.put("grantedRoles", List.of("shop", "nobody"));
+        assertThat(send("PUT", "/databases/shop", granting)).contains("the role nobody does not exist");
     }
 
     private void aTableOfItIsPublished() {

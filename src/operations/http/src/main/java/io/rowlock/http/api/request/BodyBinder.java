@@ -167,7 +167,7 @@ final class BodyBinder extends Values {
         return object.hasNonNull(name);
     }
 
-    /** Reads an array of integers or of objects. An absent one is empty. */
+    /** Reads an array of integers, strings or objects. An absent one is empty. */
     private List<Object> list(String name, Class<?> itemType) {
         List<Object> items = new ArrayList<>();
         for (JsonNode item : container(name, JsonNode::isArray, "an array")) {
@@ -177,6 +177,11 @@ final class BodyBinder extends Values {
                     throw unexpected(place, item.toString(), "an integer");
                 }
                 items.add(item.intValue());
+            } else if (itemType == String.class) {
+                if (!item.isTextual()) {
+                    throw invalid(place, "must be a string");
+                }
+                items.add(item.textValue());
             } else if (item.isObject()) {
                 items.add(bind(item, path + place + ".", itemType));
             } else {

@@ -37,15 +37,17 @@ public final class DatabaseRoutes {
 
             @Input(required = true, maxLength = 4_096) String password,
 
-            @Schema("The principal of all rows, such as User:shop. Empty for the role that wrote each row.") @Nullable
+            @Schema("The principal of all rows, such as User:shop. Empty for the role that wrote each row.")
+            @Input
+            @Nullable
             String principal,
 
-            @Schema("The login for the tables of rowlock.materialize_as_owner. Empty for none.") @Nullable
+            @Schema("The login for the tables of rowlock.materialize_as_owner. Empty for none.") @Input @Nullable
             String tableOwner,
 
             @Input(maxLength = 4_096) @Nullable String tableOwnerPassword,
 
-            @Schema("The roles that may call Rowlock's functions. A role that is left out keeps its access.") @Nullable
+            @Schema("The roles that may call Rowlock's functions. A role that is left out keeps its access.") @Input
             List<String> grantedRoles) {}
 
     private DatabaseRoutes() {}
@@ -108,7 +110,7 @@ public final class DatabaseRoutes {
                         .setPrincipal(login.principal())
                         .setTableOwner(login.tableOwner())
                         .setTableOwnerPassword(Objects.requireNonNullElse(login.tableOwnerPassword(), ""))
-                        .setGrantedRoles(login.grantedRoles())
+                        .setGrantedRoles(login.grantedRoles().isEmpty() ? null : login.grantedRoles())
                         .setForce(call.parameters().get(TAKE_OVER)));
     }
 
