@@ -86,8 +86,8 @@ public final class RowlockCompanion implements AutoCloseable {
                 topic,
                 record.partition(),
                 record.timestamp(),
-                write(topic, record.key()),
-                write(topic, record.value()),
+                write(topic, record.key(), true),
+                write(topic, record.value(), false),
                 record.headers())));
     }
 
@@ -312,13 +312,16 @@ public final class RowlockCompanion implements AutoCloseable {
                         "This method needs a @QuarkusTest, whose application runs in the JVM of the test"));
     }
 
-    private static byte @Nullable [] write(String topic, @Nullable Object value) {
+    private static byte @Nullable [] write(String topic, @Nullable Object value, boolean isKey) {
         if (value == null) {
             return null;
         }
-        return WireFormat.isBasic(value.getClass())
-                ? DefaultSerde.write(value)
-                : new ObjectMapperSerializer<>().serialize(topic, value);
+        if (WireFormat.isBasic(value.getClass())) {
+            return DefaultSerde.write(value);
+        }
+        ObjectMapperSerializer<Object> json = new ObjectMapperSerializer<>();
+        json.configure(Map.of(), isKey);
+        return json.serialize(topic, value);
     }
 
     private static <K, V> ConsumerRecord<K, V> read(IncomingRecord record, Class<K> keyType, Class<V> valueType) {
