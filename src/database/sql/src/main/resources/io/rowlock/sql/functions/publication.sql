@@ -90,6 +90,13 @@ BEGIN
 END
 $$;
 
+CREATE OR REPLACE FUNCTION rowlock.publication_is_loop(target regclass, topic text) RETURNS boolean
+LANGUAGE sql STABLE SECURITY DEFINER SET search_path = pg_catalog, pg_temp AS $$
+    SELECT EXISTS (
+        SELECT FROM rowlock.sink AS s JOIN pg_class AS c ON c.oid = target_table
+        WHERE target_table = $1 AND s.topic = $2 AND pg_has_role(session_user, relowner, 'MEMBER'))
+$$;
+
 -- Fails unless the table can be published to the topic. It changes nothing, so the command calls it before it creates the topic.
 CREATE OR REPLACE FUNCTION rowlock.publication_check(target regclass, topic text, wanted text[]) RETURNS void
 LANGUAGE plpgsql STABLE SET search_path = pg_catalog, pg_temp AS $$
@@ -123,6 +130,10 @@ BEGIN
     IF FOUND THEN
         RAISE EXCEPTION 'Table % is already published to topic "%"', other.source, other.topic
             USING ERRCODE = 'duplicate_object', HINT = 'A table has one topic, and a topic has one table. Unpublish that table first.';
+    END IF;
+    IF rowlock.publication_is_loop(target, topic) THEN
+        RAISE EXCEPTION 'Table % holds topic "%", so each record would come back to it', target, topic
+            USING ERRCODE = 'duplicate_object', HINT = 'Publish it to another topic.';
     END IF;
     PERFORM rowlock.publication_check_key(target, topic);
     parts := rowlock.publication_sql(target, NULL);
@@ -306,14 +317,15 @@ END
 $$;
 
 -- The records that wait in the outbox and are no newer than the copy, counted up to 20,000, and the cause of a parked one.
-CREATE OR REPLACE FUNCTION rowlock.publication_backlog(target regclass, OUT records bigint, OUT parked text, OUT cluster_id text, OUT is_relayed boolean)
+CREATE OR REPLACE FUNCTION rowlock.publication_backlog(
+    target regclass, OUT records bigint, OUT is_full boolean, OUT parked text, OUT cluster_id text, OUT is_relayed boolean)
 LANGUAGE plpgsql STABLE SECURITY DEFINER SET search_path = pg_catalog, pg_temp SET enable_seqscan = off SET enable_bitmapscan = off SET jit = off AS $$
 DECLARE
     p record;
 BEGIN
     SELECT topic, pg_get_userbyid(relowner)::text AS owner, coalesce(copied_at, 'infinity') AS until INTO p
     FROM rowlock.publication JOIN pg_class ON oid = source WHERE source = target AND pg_has_role(session_user, relowner, 'MEMBER');
-    SELECT count(*) INTO records FROM (
+    SELECT count(*), count(*) = 20000 INTO records, is_full FROM (
         SELECT FROM rowlock.outbox WHERE topic = p.topic AND role_name = p.owner AND created_at <= p.until ORDER BY lane DESC, id DESC LIMIT 20000) AS o;
     SELECT format('%s: %s', reason, message) INTO parked FROM rowlock.outbox_parked WHERE topic = p.topic AND role_name = p.owner ORDER BY id LIMIT 1;
     SELECT r.cluster_id, r.alive INTO cluster_id, is_relayed FROM rowlock.v_outbox_relay AS r;
@@ -336,7 +348,7 @@ BEGIN
             USING ERRCODE = 'object_not_in_prerequisite_state';
     ELSIF known.state = 'copied' THEN
         RETURN false;
-    ELSIF (rowlock.publication_backlog(target)).records >= 20000 THEN
+    ELSIF (rowlock.publication_backlog(target)).is_full THEN
         -- The table's changes wait behind the copied rows, so the copy stays only a little ahead of the relay.
         PERFORM pg_sleep(0.05);
         RETURN true;

@@ -28,7 +28,7 @@ SELECT * FROM rowlock.publication WHERE rowlock.publication_is_own(source, role_
 CREATE OR REPLACE VIEW rowlock.own_outbox AS
 SELECT size, role_name, topic, key, value FROM rowlock.outbox
 WHERE role_name = current_user::text
-    AND (SELECT pg_catalog.has_function_privilege('rowlock.produce(text, bytea, bytea, jsonb, integer)'::text, 'EXECUTE'::text))
+    AND pg_catalog.has_function_privilege('rowlock.produce(text, bytea, bytea, jsonb, integer)'::regprocedure::oid, 'EXECUTE'::text)
 WITH CHECK OPTION;
 
 CREATE OR REPLACE VIEW rowlock.v_publications AS

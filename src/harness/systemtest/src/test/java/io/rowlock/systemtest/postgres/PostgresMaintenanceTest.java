@@ -60,6 +60,9 @@ class PostgresMaintenanceTest {
             String topic = Clients.topic(node, "maintained", 1, Map.of());
             shop.run(
                     "SELECT rowlock.consume_or_raise('g', 't', 0, 0), rowlock.produce('" + topic + "', 'k', 'before')");
+            shop.own(
+                    "CREATE TABLE item (gone text, id integer PRIMARY KEY); ALTER TABLE item DROP gone; INSERT INTO item VALUES (1), (2)",
+                    "SELECT rowlock.publish('item', 'items', copy_later => true), rowlock.publication_copy('item', waits => true)");
             shop.awaitEmpty();
 
             assertASourceKeepsItsConnectionToAFullServer(admin);
@@ -86,12 +89,17 @@ class PostgresMaintenanceTest {
             OutboxDatabase.run(admin, "DROP DATABASE shop WITH (FORCE)");
             postgres.run("pg_restore", "--create", "--exit-on-error", "--dbname=" + server + "postgres", dump);
             shop.run("SELECT rowlock.produce('" + topic + "', 'k', 'restored')");
+            shop.own("INSERT INTO item VALUES (0)", "SELECT rowlock.publish('item', 'items')");
             shop.awaitEmpty();
 
             assertThat(shop.query("SELECT rowlock.consume('g', 't', 0, 0)")).containsExactly("f");
             assertThat(Clients.readAll(node, Clients.partitions(topic, 1), Map.of()))
                     .map(each -> new String(each.value(), StandardCharsets.UTF_8))
                     .containsExactly("before", "upgraded", "restored");
+            assertThat(Clients.readAll(node, Clients.partitions("items", 1), Map.of()))
+                    .as("a published table keeps its trigger and the position of its copy")
+                    .map(each -> new String(each.key(), StandardCharsets.UTF_8))
+                    .containsExactly("1", "0", "2");
             assertThat(node.output()).doesNotContain("restored to an older state");
         } finally {
             List.of(old, upgraded).forEach(postgres::abort);

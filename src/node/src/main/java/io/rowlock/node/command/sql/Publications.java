@@ -33,12 +33,14 @@ record Publications(Connection connection, Consumer<String> notices) {
      * @param estimatedRows PostgreSQL's estimate, or 0
      * @param waitingRecords the records of the copy that are still in the outbox
      * @param parked why the relay cannot write a record of the table
+     * @param isPaused whether the copy waits because too many of its records are in the outbox
      */
     record Progress(
             long copiedRows,
             long estimatedRows,
             long waitingRecords,
             @Nullable String parked,
+            boolean isPaused,
             boolean isRelayed) {}
 
     boolean areInstalled() throws SQLException {
@@ -73,7 +75,9 @@ record Publications(Connection connection, Consumer<String> notices) {
     }
 
     boolean hasTrigger(String table) throws SQLException {
-        return ask("SELECT EXISTS (SELECT FROM rowlock.publication_triggers() WHERE source::oid = " + TABLE + "::oid" + ")", table);
+        return ask(
+                "SELECT EXISTS (SELECT FROM rowlock.publication_triggers() WHERE source::oid = " + TABLE + "::oid)",
+                table);
     }
 
     /** The id of the cluster that relays the database's outbox, or null if none has done so yet. */
@@ -106,10 +110,16 @@ record Publications(Connection connection, Consumer<String> notices) {
     Progress progress(String table) throws SQLException {
         List<Progress> found = query(
                 "SELECT copied_rows, (SELECT pg_catalog.sum(greatest(reltuples, 0))::bigint FROM pg_catalog.pg_class WHERE relkind = 'r'"
-                        + " AND (oid = source::oid OR pg_catalog.pg_partition_root(oid)::oid = source::oid)), records, parked, is_relayed"
-                        + " FROM rowlock.own_publication, rowlock.publication_backlog(source) WHERE source::oid = " + TABLE + "::oid",
+                        + " AND (oid = source::oid OR pg_catalog.pg_partition_root(oid)::oid = source::oid)), records, parked, is_full, is_relayed"
+                        + " FROM rowlock.own_publication, rowlock.publication_backlog(source) WHERE source::oid = "
+                        + TABLE + "::oid",
                 row -> new Progress(
-                        row.getLong(1), row.getLong(2), row.getLong(3), row.getString(4), row.getBoolean(5)),
+                        row.getLong(1),
+                        row.getLong(2),
+                        row.getLong(3),
+                        row.getString(4),
+                        row.getBoolean(5),
+                        row.getBoolean(6)),
                 table);
         if (found.isEmpty()) {
             throw CommandException.failed("The table " + table + " is no longer published.");

@@ -215,6 +215,7 @@ public final class PublishCommand extends ClientCommand implements Callable<Inte
     private long copy(Publications publications, String table, Duration timeout) throws SQLException {
         long shownAt = clock.monotonicNanos();
         long healthyAt = shownAt;
+        long shownRows = -1;
         boolean hasMore = true;
         while (true) {
             hasMore = hasMore && publications.copyRows(table);
@@ -235,12 +236,14 @@ public final class PublishCommand extends ClientCommand implements Callable<Inte
             }
             if (isDue) {
                 shownAt = now;
-                notice(
-                        problem != null
-                                ? problem
-                                : hasMore
-                                        ? copied(progress)
-                                        : "The last rows wait in the outbox. If that lasts, see rowlock doctor.");
+                if (problem != null) {
+                    notice(problem);
+                } else if (progress.copiedRows() != shownRows) {
+                    shownRows = progress.copiedRows();
+                    notice(copied(progress));
+                } else if (!hasMore || progress.isPaused()) {
+                    notice("The copied rows wait in the outbox. If that lasts, rowlock doctor names the cause.");
+                }
             }
             if (!hasMore) {
                 AdminSession.pause(POLL);
