@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rowlock.systemtest.conventions.QuickstartTest;
 import io.rowlock.systemtest.process.CommandResult;
 import io.rowlock.systemtest.process.PostgresAccess;
+import io.rowlock.systemtest.process.RowlockProcess;
 import io.rowlock.systemtest.process.RunningCommand;
 import io.rowlock.systemtest.process.ServerProcess;
 import io.rowlock.systemtest.process.TestServers;
@@ -32,7 +33,7 @@ public final class PageRun implements AutoCloseable {
 
     private final Path directory;
     private final List<String> environment;
-    private final String functions;
+    private String functions;
     private final List<RunningCommand> background = new ArrayList<>();
 
     public PageRun(ServerProcess broker, PostgresAccess database) throws IOException {
@@ -55,6 +56,11 @@ public final class PageRun implements AutoCloseable {
     /** Sets or replaces a variable for the later commands. */
     public void export(String name, String value) {
         environment.add(name + "=" + value);
+    }
+
+    /** Makes the later calls of {@code rowlock} read the node's settings, like those on the node's machine. */
+    public void useSettingsOf(RowlockProcess node) {
+        functions += "rowlock() { '" + String.join("' '", node.commandLine()) + "' \"$@\"; }\n";
     }
 
     /** Blocks of SQL need it. */

@@ -74,7 +74,7 @@ class RecipesTest {
 
     @ParameterizedTest
     @CsvSource({
-        "sql, Change data capture by trigger",
+        "sql, Change data capture",
         "sql, Event sourcing",
         "streaming, Log aggregation",
         "sql, Activity tracking",
@@ -85,6 +85,7 @@ class RecipesTest {
         String page = GuideSection.read("recipes/" + file + ".md", heading);
         assertThat(page).contains("```console\n$ ");
         try (PageRun run = new PageRun(node, node.postgres())) {
+            run.useSettingsOf(node);
             run.run(page);
         }
     }
