@@ -48,6 +48,7 @@ class DatabaseMoveTest {
             CREATE VIEW names AS SELECT id, name FROM account GROUP BY id;
             CREATE FUNCTION all_names() RETURNS SETOF names LANGUAGE sql AS 'TABLE "the shop".names';
             INSERT INTO account (name, m) VALUES (E'ada\\t€', 'ok');
+            SELECT rowlock.publish('account', 'accounts', '{id}');
             INSERT INTO event VALUES ('2025-01-01', 1)""";
 
     private final Path home = TestServers.freshHome("database-move");
@@ -115,6 +116,10 @@ class DatabaseMoveTest {
                         .out()
                         .lines())
                 .containsExactlyInAnyOrder("1", "2");
+        assertThat(node.run("consume", "accounts", "--exit", "-b", node.bootstrap())
+                        .out()
+                        .lines())
+                .containsExactly("{\"id\":1}", "{\"id\":2}");
     }
 
     private void aKilledDumpLeavesNothing() throws IOException {

@@ -71,6 +71,7 @@ class PublishCommandTest {
             InboxFixture.first(holder, "SELECT id FROM item WHERE id = " + ROWS + " FOR UPDATE");
             whileWriting(() -> {
                 try (RunningCommand killed = RunningCommand.start(command)) {
+                    shop.await("SELECT copied_rows > 10000 FROM rowlock.v_publications WHERE topic = 'items'", "t");
                     awaitLine(killed, "The copy waits for a transaction");
                     killed.kill();
                 }

@@ -24,6 +24,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.producer.Producer;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -67,6 +68,7 @@ class PostgresVersionsTest {
             useSql(node, own);
             attached.own("SELECT rowlock.materialize('%s', 'public.orders')".formatted(useSql(node, attached)));
             attached.await("SELECT key FROM public.orders ORDER BY key", "direct", "scheduled");
+            publishTables(attached);
             Wait.await("the doctor finds no problem")
                     .untilAsserted(() -> assertThat(node.run("doctor", "-b", node.bootstrap()))
                             .matches(result -> result.exitCode() == 0));
@@ -95,6 +97,20 @@ class PostgresVersionsTest {
             producer.commitTransaction();
         }
         Transactions.awaitCommitted(node, topic, "committed");
+    }
+
+    private static void publishTables(OutboxDatabase database) {
+        database.own(
+                "CREATE TABLE swapped (id integer PRIMARY KEY DEFERRABLE, v text)",
+                "CREATE TABLE parted (id integer PRIMARY KEY, v text) PARTITION BY LIST (id)",
+                "CREATE TABLE one PARTITION OF parted FOR VALUES IN (1); CREATE TABLE rest PARTITION OF parted DEFAULT");
+        for (String table : List.of("swapped", "parted")) {
+            database.own("""
+                    INSERT INTO %1$s VALUES (1, 'a'), (3, 'b');
+                    SELECT rowlock.publish('%1$s', '%1$s'), rowlock.materialize('%1$s', '%1$s_copy');
+                    UPDATE %1$s SET id = id + 1""".formatted(table));
+            database.await("SELECT key || (value ->> 'v') FROM " + table + "_copy ORDER BY key", "2a", "4b");
+        }
     }
 
     /** Returns the topic of the records. */
