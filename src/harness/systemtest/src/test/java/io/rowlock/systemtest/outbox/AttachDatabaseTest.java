@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.rowlock.sql.InstallScript;
 import io.rowlock.systemtest.OutboxDatabase;
 import io.rowlock.systemtest.backup.BackupWait;
 import io.rowlock.systemtest.process.CommandResult;
@@ -11,6 +12,7 @@ import io.rowlock.systemtest.process.PostgresAccess;
 import io.rowlock.systemtest.process.RowlockCluster;
 import io.rowlock.systemtest.process.RowlockProcess;
 import io.rowlock.systemtest.process.TestServers;
+import io.rowlock.testkit.project.Release;
 import io.rowlock.testkit.tier.SafetyTier;
 import io.rowlock.testkit.wait.Wait;
 import java.io.IOException;
@@ -37,6 +39,8 @@ class AttachDatabaseTest {
     private static final String PASSWORD = "password-of-all";
     private static final String FIRST = "first-password";
     private static final String SECOND = "second-password";
+    private static final String KEY = "0123456789abcdef".repeat(4);
+    private static final String STORED = "SELECT value::text FROM rowlock.entry WHERE kind = 'database'";
     private static final String STOCK = """
             apiVersion: rowlock.io/v1
             kind: Database
@@ -103,6 +107,7 @@ class AttachDatabaseTest {
             rowsWaitWhileItIsPausedAndPreventDetaching();
             applyAttachesAndDetaches();
             aLaterNodeServesItAfterTheFirstIsKilled();
+            aKeyInTheSettingsReplacesTheGeneratedOne();
             aRestoredClusterLeavesItAloneUntilItIsDetached();
 
             assertThat(cluster.output())
@@ -153,8 +158,7 @@ class AttachDatabaseTest {
                 .containsPattern("shop +attached +[12] +command +relay")
                 .containsPattern("configured +attached +1 +settings")
                 .doesNotContain(FIRST, "configured-secret");
-        assertThat(new OutboxDatabase(admin, admin)
-                        .query("SELECT value::text FROM rowlock.entry WHERE kind = 'database'"))
+        assertThat(new OutboxDatabase(admin, admin).query(STORED))
                 .singleElement()
                 .asString()
                 .contains("rowlock-encrypted:")
@@ -228,13 +232,17 @@ class AttachDatabaseTest {
     }
 
     private void applyAttachesAndDetaches() throws Exception {
-        PostgresAccess stock = OutboxDatabase.createEmpty(admin, "stock");
+        PostgresAccess stock =
+                OutboxDatabase.createReleased(Release.FIFTH, admin, "stock").owner();
         Files.writeString(Files.createDirectories(home.resolve("stock-db")).resolve("password"), stock.password());
         String declared = STOCK.formatted(stock.url());
         assertThat(apply("alice", declared).exitCode()).isEqualTo(4);
 
         assertThat(apply("admin", declared).expectSuccess().out()).containsPattern("create +database +stock-service");
-        new OutboxDatabase(stock, stock).await("SELECT alive FROM rowlock.v_outbox_relay", "t");
+        new OutboxDatabase(stock, stock)
+                .await(
+                        "SELECT rowlock.sql_revision() FROM rowlock.v_outbox_relay WHERE alive",
+                        Integer.toString(InstallScript.REVISION));
         assertThat(apply("admin", declared, "--check").expectSuccess().err())
                 .contains("The cluster matches the files.");
 
@@ -255,9 +263,19 @@ class AttachDatabaseTest {
         cluster.node(2).kill();
         produce();
         shop.await("SELECT node_id FROM rowlock.v_outbox_relay WHERE alive", "3");
+    }
 
-        cluster.node(1).start();
-        cluster.node(2).start();
+    /** The restored cluster gets this key too, so only the backup's lack of the password keeps it from logging in. */
+    private void aKeyInTheSettingsReplacesTheGeneratedOne() throws Exception {
+        OutboxDatabase metadata = new OutboxDatabase(admin, admin);
+        String before = metadata.query(STORED).get(0);
+        node.kill();
+        settings.put("rowlock.link.secret-key", KEY);
+        cluster.nodes().forEach(each -> each.set("rowlock.link.secret-key", KEY));
+        cluster.start();
+
+        Wait.until(
+                "the password is encrypted again", () -> !metadata.query(STORED).contains(before));
         produceAndAwait();
     }
 
