@@ -1911,7 +1911,7 @@ components:
           items: {type: string}
     DatabaseLogin:
       type: object
-      required: [url, username, password, principal, tableOwner, grantedRoles]
+      required: [url, username, password]
       properties:
         url: {description: 'Such as jdbc:postgresql://db:5432/shop.', type: string, minLength: 1, maxLength: 2000}
         username: {description: 'A role that owns the schema rowlock, or may create it.', type: string, minLength: 1, maxLength: 1000}
@@ -1919,16 +1919,19 @@ components:
         principal:
           description: The principal of all rows, such as User:shop. Empty for the role that wrote each row.
           type: [string, 'null']
+          maxLength: 1000
         tableOwner:
           description: The login for the tables of rowlock.materialize_as_owner. Empty for none.
           type: [string, 'null']
+          maxLength: 1000
         tableOwnerPassword:
           type: [string, 'null']
           maxLength: 4096
         grantedRoles:
           description: The roles that may call Rowlock's functions. A role that is left out keeps its access.
-          type: [array, 'null']
+          type: array
           items: {type: string}
+          maxItems: 1000
     DatabasePage:
       type: object
       required: [items, total, unreachableNodes]
