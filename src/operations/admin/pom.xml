@@ -24,10 +24,6 @@
       <artifactId>rowlock-planner</artifactId>
     </dependency>
     <dependency>
-      <groupId>io.rowlock</groupId>
-      <artifactId>rowlock-positions</artifactId>
-    </dependency>
-    <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
     </dependency>

@@ -54,8 +54,13 @@ LANGUAGE plpgsql SECURITY DEFINER SET search_path = pg_catalog, pg_temp AS $$
 DECLARE
     failure rowlock.position_failure;
 BEGIN
-    PERFORM rowlock.replay_check_rights($1, $2);
     PERFORM pg_advisory_xact_lock_shared(rowlock.position_lock_key($1, $2));
+    -- A copy's headers can name any topic, and a missing right on that one must not stop the consumer.
+    IF NOT EXISTS (SELECT FROM rowlock.position_replay AS r WHERE (r.group_id, r.topic) = ($1, $2))
+        AND NOT EXISTS (SELECT FROM rowlock.position_failure AS f WHERE (f.group_id, f.topic) = ($1, $2)) THEN
+        RETURN true;
+    END IF;
+    PERFORM rowlock.replay_check_rights($1, $2);
     DELETE FROM rowlock.position_failure AS f
     WHERE (f.group_id, f.topic, f.partition, f.record_offset) = ($1, $2, $3, $4) AND NOT f.awaits_replay RETURNING * INTO failure;
     IF NOT FOUND THEN

@@ -100,6 +100,17 @@ class HibernateReactiveTest {
     }
 
     @Test
+    void anIdleChannelReplaysAfterARewindAndSendsNothingAgain() {
+        send("orders", "rewound");
+        await(ENTRIES, "rewound");
+
+        database.run("SELECT rowlock.rewind('orders', 'orders'); DELETE FROM entry");
+
+        await("SELECT text FROM entry WHERE text = 'rewound'", "rewound");
+        await(OUTBOX, "receipts rewound");
+    }
+
+    @Test
     void aCommitWakesTheRelay() throws SQLException {
         WakeUpListener.assertWakesTheRelay(database.owner(), () -> {
             emptyTables();

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rowlock.systemtest.Clients;
-import io.rowlock.systemtest.OutboxDatabase;
 import io.rowlock.systemtest.process.CommandResult;
 import io.rowlock.systemtest.process.PostgresAccess;
 import io.rowlock.systemtest.process.TestServers;
@@ -36,6 +35,8 @@ class RedriveAndRewindTest extends SqlAppFixture {
         rowlock("group config resumed --config share.delivery.count.limit=2").expectSuccess();
         options = Stream.of(
                         "timed.topic=shared",
+                        "letters.topic=shared",
+                        "letters.exactly-once=false",
                         "delayed.topic=shared",
                         "delayed.delayed-retry-topic.max-retries=0",
                         "keyed.topic=shared",
@@ -56,17 +57,24 @@ class RedriveAndRewindTest extends SqlAppFixture {
         send("shared", 1, "a", "flaky", "z");
         awaitEntries(cluster, "delayed", "a", "z");
         awaitEntries(cluster, "keyed", "a", "z");
-        awaitEntries(own, "resumed", "a", "z");
+        // These two are not exactly-once, so each attempt commits despite its checked exception.
+        awaitEntries(own, "letters", "a", "flaky", "z");
+        awaitEntries(own, "resumed", "a", "flaky", "flaky", "z");
         awaitEntries(own, "timed", "a", "z");
 
         // The first copy fails again.
         for (String channel : List.of("delayed", "keyed")) {
-            redriveOne("dead-letter-topic-" + channel, channel);
-            redriveOne("dead-letter-topic-" + channel, channel);
+            for (int letters = 1; letters <= 2; letters++) {
+                awaitLetters(channel, letters);
+                redriveOne("dead-letter-topic-" + channel, channel);
+            }
             awaitEntries(cluster, channel, "a", "flaky", "z");
         }
+        awaitLetters("letters", 1);
+        redriveOne("dead-letter-topic-letters", "letters");
+        awaitEntries(own, "letters", "a", "flaky", "flaky", "z");
         redriveOne("dlq.resumed", "resumed");
-        awaitEntries(own, "resumed", "a", "flaky", "z");
+        awaitEntries(own, "resumed", "a", "flaky", "flaky", "flaky", "z");
 
         assertThat(rowlock("redrive dlq.resumed --offset 0").expectSuccess().out())
                 .contains("Sent 0 dead letters. An earlier redrive has sent 1.");
@@ -74,30 +82,39 @@ class RedriveAndRewindTest extends SqlAppFixture {
                 .hasSize(3);
         assertThat(entries(own, "timed", "")).containsExactly("a", "z");
 
-        // This value fails twice too. The letter of the first attempt waits, and the replay fails once more.
-        send("shared", 2, "rollback", "last");
+        // This record fails before the first replay and in it, and both letters wait.
+        for (String channel : List.of("delayed", "keyed")) {
+            query(
+                    cluster,
+                    "ALTER TABLE public.entry ADD CONSTRAINT %1$s CHECK ((channel, text) <> ('%1$s', 'rejected'))"
+                            .formatted(channel));
+        }
+        send("shared", 2, "rejected", "last");
         for (String channel : List.of("delayed", "keyed")) {
             awaitEntries(cluster, channel, "a", "flaky", "last", "z");
+            awaitLetters(channel, 3);
             rewind(cluster, channel, "shared");
             awaitEntries(cluster, channel, "a", "flaky", "last", "z");
             assertThat(sending(cluster, channel)).isEmpty();
+            awaitLetters(channel, 4);
 
+            query(cluster, "ALTER TABLE public.entry DROP CONSTRAINT " + channel);
             rewind(cluster, channel, "shared");
-            awaitEntries(cluster, channel, "a", "flaky", "last", "rollback", "z");
-            assertThat(sending(cluster, channel)).containsExactly("rollback");
+            awaitEntries(cluster, channel, "a", "flaky", "last", "rejected", "z");
+            assertThat(sending(cluster, channel)).containsExactly("rejected");
 
-            new OutboxDatabase(cluster, cluster).awaitEmpty();
             assertThat(rowlock("redrive dead-letter-topic-" + channel)
                             .expectSuccess()
                             .out())
                     .contains("Sent 2 dead letters");
+            // The topic has four copies, and the markers of the first two redrives.
             await(
                     "the outdated copies are skipped",
                     () -> query(cluster, """
-                    SELECT next_offset FROM rowlock.v_positions WHERE topic = 'redrive.%1$s.shared'
-                    UNION ALL SELECT (next_offsets ->> '0')::bigint FROM rowlock.v_inboxes WHERE topic = 'redrive.%1$s.shared' AND records = 0
-                    """.formatted(channel)).equals(List.of("4")));
-            assertThat(entries(cluster, channel, "")).containsExactlyInAnyOrder("a", "flaky", "last", "rollback", "z");
+                    SELECT next_offset >= 6 FROM rowlock.v_positions WHERE topic = 'redrive.%1$s.shared'
+                    UNION ALL SELECT (next_offsets ->> '0')::bigint >= 6 FROM rowlock.v_inboxes WHERE topic = 'redrive.%1$s.shared' AND records = 0
+                    """.formatted(channel)).equals(List.of("t")));
+            assertThat(entries(cluster, channel, "")).containsExactlyInAnyOrder("a", "flaky", "last", "rejected", "z");
         }
     }
 
@@ -112,9 +129,8 @@ class RedriveAndRewindTest extends SqlAppFixture {
         }
         channels.forEach((channel, database) -> awaitEntries(database, channel, sent.toArray(String[]::new)));
 
-        channels.forEach((channel, database) -> {
-            assertThat(rewind(database, channel, channel)).isEqualTo("4");
-        });
+        channels.forEach((channel, database) ->
+                assertThat(rewind(database, channel, channel)).isEqualTo("4"));
         int replayed = sent.size();
         sendToAll(channels, 0, sent);
         channels.forEach((channel, database) -> {
@@ -125,7 +141,10 @@ class RedriveAndRewindTest extends SqlAppFixture {
 
         for (int round = 0; round < 3; round++) {
             sendToAll(channels, 0, sent);
-            channels.forEach((channel, database) -> rewind(database, channel, channel));
+            query(
+                    own,
+                    "SELECT rowlock.rewind(name, name) FROM unnest(ARRAY['lists', 'orders', 'parallel']) AS name; TRUNCATE entry");
+            query(cluster, "SELECT rowlock.rewind('clustered', 'clustered'); TRUNCATE public.entry");
         }
         app.kill();
         app = startApp(options);
@@ -197,6 +216,16 @@ class RedriveAndRewindTest extends SqlAppFixture {
                 () -> rowlock("redrive " + topic)
                         .out()
                         .contains("Sent 1 dead letter to redrive." + group + ".shared."));
+    }
+
+    private void awaitLetters(String channel, int count) {
+        String topic = "dead-letter-topic-" + channel;
+        await(
+                topic + " has " + count + " letters",
+                () -> Clients.get(admin.listTopics().names()).contains(topic)
+                        && Clients.readAll(node, Clients.partitions(topic, 4), Map.of())
+                                        .size()
+                                == count);
     }
 
     private void awaitEntries(PostgresAccess database, String channel, String... values) {

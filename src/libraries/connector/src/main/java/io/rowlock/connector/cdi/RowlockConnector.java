@@ -163,6 +163,7 @@ public class RowlockConnector implements InboundConnector, OutboundConnector, He
         if (RedriveSettings.applyTo(settings, resolved.attributes())
                 && !earlyAcks.appliesTo(settings.getChannel(), receivers)) {
             channel = new RedrivenChannel(
+                    vertx(),
                     channel,
                     resolved,
                     own -> newChannel(

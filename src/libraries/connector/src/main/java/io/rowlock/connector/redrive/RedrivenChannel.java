@@ -12,7 +12,7 @@ import io.rowlock.connector.support.Timers;
 import io.rowlock.positions.RedriveTopics;
 import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
-import io.smallrye.mutiny.infrastructure.Infrastructure;
+import io.vertx.core.Vertx;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -37,6 +37,7 @@ public final class RedrivenChannel implements Inbound {
 
     private static final System.Logger LOG = System.getLogger(RedrivenChannel.class.getName());
 
+    private final Vertx vertx;
     private final Inbound main;
     private final ResolvedConfig resolved;
     private final ConnectorAttributesIncomingConfiguration config;
@@ -52,7 +53,9 @@ public final class RedrivenChannel implements Inbound {
     private boolean isClosed;
 
     /** @param factory creates a channel like {@code main} with other settings */
-    public RedrivenChannel(Inbound main, ResolvedConfig resolved, Function<ResolvedConfig, Inbound> factory) {
+    public RedrivenChannel(
+            Vertx vertx, Inbound main, ResolvedConfig resolved, Function<ResolvedConfig, Inbound> factory) {
+        this.vertx = vertx;
         this.main = main;
         this.resolved = resolved;
         this.config = new ConnectorAttributesIncomingConfiguration(resolved.config());
@@ -85,9 +88,7 @@ public final class RedrivenChannel implements Inbound {
             return;
         }
         existingTopics()
-                // Creating a channel may block.
-                .emitOn(Infrastructure.getDefaultWorkerPool())
-                .invoke(topics -> topics.forEach(topic -> read(topic, merge)))
+                .call(topics -> readAll(topics, merge))
                 .subscribe()
                 .with(topics -> checkAfter(RedriveTopics.CHECK_INTERVAL, merge), failure -> pause(failure, merge));
     }
@@ -112,6 +113,21 @@ public final class RedrivenChannel implements Inbound {
                         .map(topic -> RedriveTopics.name(group, topic))
                         .filter(all::contains)
                         .collect(Collectors.toSet()));
+    }
+
+    /** Creating a channel may block. */
+    private synchronized Uni<?> readAll(Set<String> topics, SideMerge<Message<?>> merge) {
+        if (isClosed || readers.keySet().containsAll(topics)) {
+            return Uni.createFrom().voidItem();
+        }
+        return Uni.createFrom()
+                .completionStage(vertx.executeBlocking(
+                                () -> {
+                                    topics.forEach(topic -> read(topic, merge));
+                                    return topics;
+                                },
+                                false)
+                        .toCompletionStage());
     }
 
     private synchronized void read(String topic, SideMerge<Message<?>> merge) {

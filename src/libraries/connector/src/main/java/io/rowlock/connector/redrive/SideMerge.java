@@ -82,10 +82,12 @@ final class SideMerge<T> implements Flow.Subscriber<T>, Flow.Subscription {
         if (count > 0) {
             synchronized (this) {
                 demand = demand + count < 0 ? Long.MAX_VALUE : demand + count;
+            }
+            emit();
+            synchronized (this) {
                 repaid = count == Long.MAX_VALUE ? 0 : Math.min(debt, count);
                 debt -= repaid;
             }
-            emit();
         }
         // The stream rejects an invalid count.
         Flow.Subscription source = main;

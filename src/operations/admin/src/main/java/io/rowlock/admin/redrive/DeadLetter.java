@@ -4,8 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.rowlock.client.IncomingRecord;
 import io.rowlock.client.RecordHeader;
-import io.rowlock.positions.Original;
-import io.rowlock.positions.RedriveTopics;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
@@ -35,9 +33,9 @@ public record DeadLetter(
 
     private static final String MESSAGING = "reactive-messaging";
     private static final Set<String> REDRIVE_HEADERS = Set.of(
-            RedriveTopics.HEADER_PREFIX + "topic",
-            RedriveTopics.HEADER_PREFIX + "partition",
-            RedriveTopics.HEADER_PREFIX + "offset");
+            RedriveTopic.HEADER_PREFIX + "topic",
+            RedriveTopic.HEADER_PREFIX + "partition",
+            RedriveTopic.HEADER_PREFIX + "offset");
     private static final String RETRY = "delayed-retry-";
 
     /**
@@ -95,7 +93,6 @@ public record DeadLetter(
         byte[] retried =
                 format.name().equals(MESSAGING) && topic.matches(".*_\\d+") ? last(headers, RETRY + "topic") : null;
         String origin = retried == null ? format.origin() : RETRY;
-        Long partition = number(format, last(headers, origin + "partition"));
         String source = retried == null ? topic : new String(retried, UTF_8);
         String reason = text(headers, format.reason());
         String group = text(headers, format.origin() + (format.binary() ? "consumer-group" : "group"));
@@ -103,27 +100,22 @@ public record DeadLetter(
                 .filter(header -> format.added().stream().noneMatch(header.name()::startsWith))
                 .toList();
         // A redriven copy that fails again still stands for its original.
-        Original first = Original.ofRedriven(source, name -> text(headers, name));
-        if (first != null) {
-            return new DeadLetter(
-                    format.name(),
-                    first.topic(),
-                    first.partition(),
-                    first.offset(),
-                    null,
-                    reason,
-                    group,
-                    others.stream().filter(header -> !isRedriveHeader(header)).toList());
-        }
+        String first =
+                source.startsWith(RedriveTopic.PREFIX) ? text(headers, RedriveTopic.HEADER_PREFIX + "topic") : null;
+        String place = first == null ? origin : RedriveTopic.HEADER_PREFIX;
+        boolean isBinary = format.binary() && first == null;
+        Long partition = number(isBinary, last(headers, place + "partition"));
         return new DeadLetter(
                 format.name(),
-                source,
+                first == null ? source : first,
                 partition == null || partition > Integer.MAX_VALUE ? null : Integer.valueOf(partition.intValue()),
-                number(format, last(headers, origin + "offset")),
-                number(format, last(headers, origin + "timestamp")),
+                number(isBinary, last(headers, place + "offset")),
+                number(isBinary, last(headers, place + "timestamp")),
                 reason,
                 group,
-                others);
+                others.stream()
+                        .filter(header -> first == null || !isRedriveHeader(header))
+                        .toList());
     }
 
     /** Returns the headers that locate the original of a copy in a redrive topic. */
@@ -138,7 +130,7 @@ public record DeadLetter(
 
     private static RecordHeader redriveHeader(String name, Object value) {
         return new RecordHeader(
-                RedriveTopics.HEADER_PREFIX + name, value.toString().getBytes(UTF_8));
+                RedriveTopic.HEADER_PREFIX + name, value.toString().getBytes(UTF_8));
     }
 
     static boolean isRedriveHeader(RecordHeader header) {
@@ -159,12 +151,12 @@ public record DeadLetter(
     }
 
     /** Returns null unless the header has a number of 0 or more. */
-    private static @Nullable Long number(Format format, byte @Nullable [] value) {
+    private static @Nullable Long number(boolean isBinary, byte @Nullable [] value) {
         if (value == null) {
             return null;
         }
         long number = -1;
-        if (format.binary() && (value.length == Integer.BYTES || value.length == Long.BYTES)) {
+        if (isBinary && (value.length == Integer.BYTES || value.length == Long.BYTES)) {
             number = value.length == Long.BYTES
                     ? ByteBuffer.wrap(value).getLong()
                     : ByteBuffer.wrap(value).getInt();

@@ -8,7 +8,6 @@ import io.rowlock.admin.Deadline;
 import io.rowlock.admin.GroupLock;
 import io.rowlock.admin.TopicChanges;
 import io.rowlock.admin.Topics;
-import io.rowlock.positions.RedriveTopics;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.DescribeConsumersRequest;
 import io.rowlock.protocol.message.DescribeConsumersResponse;
@@ -63,14 +62,14 @@ final class Destinations {
     private Destination select(Sender sender) {
         String source = sender.source();
         String group = sender.group();
-        if (source.startsWith(RedriveTopics.PREFIX)) {
+        if (source.startsWith(RedriveTopic.PREFIX)) {
             return new Destination(source, null);
         }
         DescribeConsumersResponse readers = consumers(source);
         String obstacle = obstacleInSource(sender, readers);
         String advice = "";
         if (group != null) {
-            String own = RedriveTopics.name(group, source);
+            String own = RedriveTopic.name(group, source);
             boolean isRunning = readers.consumers().stream().anyMatch(each -> isOf(group, each) && each.running());
             try {
                 if (isRead(own, group) || (isRunning && create(own) && awaitReader(own, group))) {

@@ -25,7 +25,8 @@ public class TestDatabases {
 
     private static final String DISCARD = """
             WITH scheduled AS (DELETE FROM rowlock.scheduled), parked AS (DELETE FROM rowlock.outbox_parked),
-                received AS (DELETE FROM rowlock.inbox_record)
+                received AS (DELETE FROM rowlock.inbox_record), replays AS (DELETE FROM rowlock.position_replay),
+                failures AS (DELETE FROM rowlock.position_failure)
             SELECT topic FROM rowlock.v_outbox_backlog""";
 
     private static final String ADVANCE = """
