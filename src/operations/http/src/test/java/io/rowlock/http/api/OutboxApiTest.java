@@ -45,8 +45,8 @@ class OutboxApiTest {
                         SELECT rowlock.schedule('../' || topic || ' &', '2100-01-01Z', topic, 'k', 'v')
                         FROM unnest('{secret,described,read}'::text[]) AS topic;
                         SELECT rowlock.open_inbox(topic, topic) FROM unnest('{secret,described,read}'::text[]) AS topic;
-                        INSERT INTO rowlock.inbox_record (id, sink_id, due, record_offset, record_millis, partition, size, last_error, key)
-                        SELECT length(name), sink_id, 'infinity', 0, 0, 0, 1, 'broken', 'k' FROM rowlock.inbox""");
+                        INSERT INTO rowlock.inbox_record (id, sink_id, due, record_offset, record_millis, partition, size, attempts, last_error, key)
+                        SELECT length(name), sink_id, 'infinity', 0, 0, 0, 1, 1, 'broken', 'k' FROM rowlock.inbox""");
             }
             fixture.secure();
             fixture.cluster().setPassword("ada", "password");
@@ -131,8 +131,8 @@ class OutboxApiTest {
         try (Connection connection = source.connect();
                 Statement statement = connection.createStatement()) {
             statement.execute("""
-                    INSERT INTO rowlock.inbox_record (id, sink_id, due, record_offset, record_millis, partition, size, last_error)
-                    SELECT 100 + n, sink_id, 'infinity', n, 0, 0, 1, 'error ' || n || '.'
+                    INSERT INTO rowlock.inbox_record (id, sink_id, due, record_offset, record_millis, partition, size, attempts, last_error)
+                    SELECT 100 + n, sink_id, 'infinity', n, 0, 0, 1, 1, 'error ' || n || '.'
                     FROM rowlock.inbox, generate_series(1, 10003) AS n WHERE name = 'read'""");
             connection.setAutoCommit(false);
             statement.execute("SELECT FROM rowlock.inbox_record WHERE id = 101 FOR UPDATE");
