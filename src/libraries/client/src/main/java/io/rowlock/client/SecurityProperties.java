@@ -3,6 +3,8 @@ package io.rowlock.client;
 import io.rowlock.client.internal.properties.Options;
 import io.rowlock.client.internal.properties.SaslProperties;
 import io.rowlock.client.internal.properties.TlsProperties;
+import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Locale;
 import java.util.Map;
@@ -22,6 +24,26 @@ public final class SecurityProperties {
         names.addAll(TlsProperties.NAMES);
         names.addAll(SaslProperties.NAMES);
         return names;
+    }
+
+    /**
+     * Returns the properties with which a pod logs in as its Kubernetes service account.
+     *
+     * @param directory has the file {@code token}, and {@code ca.crt} unless the JVM trusts the nodes' certificate
+     */
+    public static Map<String, String> ofServiceAccount(Path directory) {
+        Map<String, String> properties = new HashMap<>();
+        properties.put(PROTOCOL, "SASL_SSL");
+        properties.put("sasl.mechanism", "OAUTHBEARER");
+        properties.put(
+                "sasl.oauthbearer.token.endpoint.url",
+                directory.resolve("token").toUri().toString());
+        Path authority = directory.resolve("ca.crt");
+        if (authority.toFile().exists()) {
+            properties.put("ssl.truststore.type", "PEM");
+            properties.put("ssl.truststore.location", authority.toAbsolutePath().toString());
+        }
+        return properties;
     }
 
     /**

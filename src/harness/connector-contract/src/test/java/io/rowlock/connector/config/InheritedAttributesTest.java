@@ -67,6 +67,22 @@ class InheritedAttributesTest {
     }
 
     @Test
+    void aServiceAccountIsTheLoginOfEachChannelThatHasNoOther() {
+        environment.put("KAFKA_SERVICE_ACCOUNT_DIR", "/rowlock");
+        assertThat(resolve(INCOMING).attributes())
+                .containsEntry("security.protocol", "SASL_SSL")
+                .containsEntry("sasl.mechanism", "OAUTHBEARER")
+                .containsEntry("sasl.oauthbearer.token.endpoint.url", "file:///rowlock/token");
+
+        file.put("kafka.sasl.mechanism", "PLAIN");
+        assertThatThrownBy(() -> resolve(INCOMING))
+                .hasMessageContaining("kafka.service-account-dir selects the login, but so does kafka.sasl.mechanism");
+
+        file.put(IN + "security.protocol", "PLAINTEXT");
+        assertThat(resolve(INCOMING).attributes()).doesNotContainKey("sasl.oauthbearer.token.endpoint.url");
+    }
+
+    @Test
     void eachSourceOverridesTheOnesBelowIt() {
         file.put("kafka.group.id", "file");
         assertThat(incoming().getGroupId()).contains("file");

@@ -32,6 +32,12 @@ import org.eclipse.microprofile.reactive.messaging.spi.Connector;
         description = "The `@Identifier` of a `Map<String, Object>` bean with default attributes for the channel. "
                 + "Defaults to the channel's name")
 @ConnectorAttribute(
+        name = "service-account-dir",
+        type = "string",
+        direction = INCOMING_AND_OUTGOING,
+        description = "The directory with the files `token` and `ca.crt`, with which a pod "
+                + "[logs in as its service account](../security/authentication.md#kubernetes-service-accounts)")
+@ConnectorAttribute(
         name = "client.id",
         type = "string",
         direction = INCOMING_AND_OUTGOING,

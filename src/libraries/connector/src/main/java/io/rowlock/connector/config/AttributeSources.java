@@ -1,7 +1,10 @@
 package io.rowlock.connector.config;
 
+import io.rowlock.client.SecurityProperties;
 import io.rowlock.connector.config.Attribute.Scope;
+import java.nio.file.Path;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -66,7 +69,35 @@ public final class AttributeSources {
         sources.addGlobal(root);
         sources.dropInherited("topic", "topics");
         sources.dropInherited("topics", "topic");
+        sources.addServiceAccount();
         return sources.found;
+    }
+
+    /** A channel or the connector may have another login than the one that it inherits, and any source may have its own trust. */
+    private void addServiceAccount() {
+        Attribute directory = found.get("service-account-dir");
+        if (directory == null || directory.value().isBlank()) {
+            return;
+        }
+        Map<String, String> login =
+                SecurityProperties.ofServiceAccount(Path.of(directory.value().strip()));
+        if (found.values().stream()
+                .anyMatch(each -> each.name().matches("ssl\\.truststore\\..*|tls-configuration-name")
+                        && !each.value().isBlank())) {
+            login.keySet().removeIf(name -> name.startsWith("ssl.truststore."));
+        }
+        Attribute other = found.values().stream()
+                .filter(each -> !each.value().isBlank()
+                        && !login.getOrDefault(each.name(), each.value().strip())
+                                .equalsIgnoreCase(each.value().strip()))
+                .min(Comparator.comparing(Attribute::scope))
+                .orElse(null);
+        if (other == null) {
+            login.forEach((name, value) -> inherit(name, value, name + " of " + directory));
+        } else if (other.scope().compareTo(directory.scope()) >= 0) {
+            throw new IllegalArgumentException("Channel " + channel + ": " + directory
+                    + " selects the login, but so does " + other + ". Remove one of them");
+        }
     }
 
     /** The form that survives in an environment variable, which has neither case nor punctuation. */

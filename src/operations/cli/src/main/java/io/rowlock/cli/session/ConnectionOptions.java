@@ -21,11 +21,13 @@ import picocli.CommandLine.ScopeType;
 @RegisterForReflection
 public final class ConnectionOptions {
 
+    private static final String USER = "ROWLOCK_CLI_USER";
     private static final String PASSWORD = "ROWLOCK_CLI_PASSWORD";
     private static final String BOOTSTRAP_SERVER = "ROWLOCK_CLI_BOOTSTRAP_SERVER";
     private static final String CONFIG = "ROWLOCK_CLI_CONFIG";
     private static final String PROFILE = "ROWLOCK_CLI_PROFILE";
     private static final String TOKEN_FILE = "ROWLOCK_CLI_TOKEN_FILE";
+    private static final String SERVICE_ACCOUNT_DIR = "ROWLOCK_CLI_SERVICE_ACCOUNT_DIR";
     private static final String MECHANISM = "sasl.mechanism";
     private static final Duration TIMEOUT_MAX = Duration.ofDays(1);
 
@@ -119,6 +121,15 @@ public final class ConnectionOptions {
     @Nullable
     Path tokenFile;
 
+    @Option(
+            names = "--service-account-dir",
+            paramLabel = "DIR",
+            scope = ScopeType.INHERIT,
+            order = 110,
+            description = "Log in with a pod's files token and ca.crt. Default: " + SERVICE_ACCOUNT_DIR + ".")
+    @Nullable
+    Path serviceAccount;
+
     Connection resolve(Terminal terminal) {
         Map<String, String> properties = Connection.checked(() -> properties(terminal));
         return new Connection(properties, timeout(properties));
@@ -202,6 +213,7 @@ public final class ConnectionOptions {
         set(properties, Connection.BOOTSTRAP_SERVERS, bootstrapServers, variables.get(BOOTSTRAP_SERVER));
         set(properties, Connection.REGISTRY_URL, registryUrl, variables.get("ROWLOCK_CLI_REGISTRY_URL"));
         set(properties, Profiles.TIMEOUT, timeout, null);
+        useServiceAccount(properties, variables);
         if (mechanism != null) {
             properties.put(MECHANISM, mechanism.toUpperCase(Locale.ROOT));
         }
@@ -220,12 +232,33 @@ public final class ConnectionOptions {
         }
     }
 
+    /** An option for another login overrides the variable. */
+    private void useServiceAccount(Map<String, String> properties, Variables variables) {
+        boolean hasOtherOption = user != null || tokenFile != null;
+        String variable = hasOtherOption ? null : variables.get(SERVICE_ACCOUNT_DIR);
+        Path directory = serviceAccount != null || variable == null ? serviceAccount : Path.of(variable);
+        if (directory == null) {
+            return;
+        }
+        if (hasOtherOption
+                || (serviceAccount == null && (variables.get(USER) != null || variables.get(TOKEN_FILE) != null))) {
+            throw CommandException.usage("Log in with only one of a user, a token file and a service account.");
+        }
+        Map<String, String> login = SecurityProperties.ofServiceAccount(directory);
+        if (login.containsKey("ssl.truststore.location")) {
+            properties.remove("ssl.truststore.certificates");
+        }
+        properties.remove(Profiles.USER);
+        properties.remove(Connection.JAAS_CONFIG);
+        properties.putAll(login);
+    }
+
     /** Returns whether an option or a variable names a user or a token. Either option overrides both variables. */
     private boolean overrideLogin(Map<String, String> properties, Variables variables) {
         String name = user;
         String token = tokenFile == null ? null : tokenFile.toString();
-        if (name == null && token == null) {
-            name = variables.get("ROWLOCK_CLI_USER");
+        if (name == null && token == null && serviceAccount == null) {
+            name = variables.get(USER);
             token = variables.get(TOKEN_FILE);
         }
         if (name != null && token != null) {
