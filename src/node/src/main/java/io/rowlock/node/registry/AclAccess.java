@@ -2,20 +2,18 @@ package io.rowlock.node.registry;
 
 import io.rowlock.broker.gateway.Caller;
 import io.rowlock.broker.gateway.RequestGateway;
+import io.rowlock.protocol.acl.AclNames;
 import io.rowlock.protocol.acl.AclOperation;
 import io.rowlock.protocol.acl.ResourceType;
 import io.rowlock.registry.rules.RegistryAccess;
 import io.rowlock.registry.rules.RegistryError;
 import io.rowlock.registry.store.SettingsEntry;
-import java.util.regex.Pattern;
 
 /**
  * Maps the registry's rights to ACLs. The subjects {@code <topic>-key} and {@code <topic>-value} follow that topic, and any other
  * subject follows the topic of its own name.
  */
 record AclAccess(RequestGateway gateway, Caller caller) implements RegistryAccess {
-
-    private static final Pattern SUFFIX = Pattern.compile("(?<=.)-(key|value)$");
 
     @Override
     public boolean mayRead(String subject) {
@@ -42,6 +40,6 @@ record AclAccess(RequestGateway gateway, Caller caller) implements RegistryAcces
     }
 
     private static String topic(String subject) {
-        return SUFFIX.matcher(subject).replaceFirst("");
+        return AclNames.topicOfSubject(subject);
     }
 }

@@ -44,6 +44,11 @@ public final class AclMismatch {
             AclOperation operation,
             Permission permission) {
         String problem = ofPrincipal(principal);
+        if (problem == null && AclNames.isMembership(type, pattern, name, operation)) {
+            return permission == Permission.ALLOW && principal.equals(USER + ALL)
+                    ? "The principal 'User:*' cannot be a member of a team. Name each user."
+                    : ofHost(host);
+        }
         if (problem == null) {
             problem = ofResource(type, pattern == PatternType.PREFIXED, name);
         }

@@ -120,7 +120,9 @@ class OrphanedRightsTest {
                 users,
                 passwords,
                 withRights ? Set.of(READ) : Set.of(),
-                withRights ? Map.of(quota, 1024.0) : Map.of());
+                withRights ? Map.of(quota, 1024.0) : Map.of(),
+                Set.of(),
+                null);
         DeclarationPlan plan = run(entries ->
                 DeclarationPlan.apply(entries, declared, Administrators.UNCHECKED, DeclarationPlan.ANY_CHECKSUM));
         assertThat(plan.rejection()).isNull();

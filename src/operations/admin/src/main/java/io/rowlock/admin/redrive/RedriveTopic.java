@@ -19,11 +19,15 @@ public final class RedriveTopic {
 
     private RedriveTopic() {}
 
+    /** Returns the start of the names of a group's topics, up to the dot after the group. */
+    public static String prefix(String group) {
+        return PREFIX + group.replaceAll("[^A-Za-z0-9_-]", "-");
+    }
+
     /** The name ends with a hash if it could otherwise be invalid, or belong to another group too. */
     public static String name(String group, String topic) {
-        String plainGroup = group.replaceAll("[^A-Za-z0-9_-]", "-");
-        String name = PREFIX + plainGroup + "." + topic;
-        if (plainGroup.equals(group) && name.length() <= NAME_MAX) {
+        String name = prefix(group) + "." + topic;
+        if (prefix(group).equals(PREFIX + group) && name.length() <= NAME_MAX) {
             return name;
         }
         String hash = UUID.nameUUIDFromBytes((topic + " " + group).getBytes(StandardCharsets.UTF_8))

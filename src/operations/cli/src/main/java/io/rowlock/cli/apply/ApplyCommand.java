@@ -74,6 +74,13 @@ public final class ApplyCommand extends ClientCommand implements Callable<Intege
     @Option(names = "--take-over", description = "Take the declared objects from other owners.")
     boolean takesOver;
 
+    @Option(
+            names = "--namespace",
+            paramLabel = "NAME",
+            description = "The namespace of the services' accounts in Kubernetes.")
+    @Nullable
+    String namespace;
+
     @Option(names = "--secrets-dir", paramLabel = "DIR", description = "Has each password in the file SECRET/KEY.")
     @Nullable
     String secrets;
@@ -103,7 +110,7 @@ public final class ApplyCommand extends ClientCommand implements Callable<Intege
             // Loading the client's classes takes as long as reading 1,000 topics. The client connects with its first
             // request.
             CompletableFuture<Declarations> files =
-                    CompletableFuture.supplyAsync(() -> DeclarationFiles.read(terminal, paths));
+                    CompletableFuture.supplyAsync(() -> DeclarationFiles.read(terminal, paths, namespace));
             inSession(connection, session -> {
                 Declarations declared = await(files);
                 apply(session, request, declared, Passwords.read(terminal, declared.users(), secrets, onlyChecks));
@@ -149,7 +156,10 @@ public final class ApplyCommand extends ClientCommand implements Callable<Intege
         SchemaPlan schemas = new SchemaPlan(session.connection(), declared.schemas());
         validate(topics);
         List<Step> steps = merge(rights.steps(), topics.steps(), schemas.steps());
-        output().table(steps.stream().map(Step::toRow).toList(), "The cluster matches the files.");
+        output().table(
+                        steps.stream().map(Step::toRow).toList(),
+                        rights.missingAcls().isEmpty() ? "The cluster matches the files." : "There are no changes.");
+        rights.missingAcls().forEach(acl -> terminal.note("Missing: " + acl));
 
         List<String> obstacles = new ArrayList<>(topics.obstacles());
         obstacles.addAll(schemas.obstacles());
@@ -164,7 +174,8 @@ public final class ApplyCommand extends ClientCommand implements Callable<Intege
         }
         obstacles.forEach(terminal::note);
         if (onlyChecks) {
-            hasDrift = steps.stream().anyMatch(step -> !step.action().changesOnlyTheOwner());
+            hasDrift = !rights.missingAcls().isEmpty()
+                    || steps.stream().anyMatch(step -> !step.action().changesOnlyTheOwner());
             return;
         }
         if (!obstacles.isEmpty()) {
@@ -177,6 +188,14 @@ public final class ApplyCommand extends ClientCommand implements Callable<Intege
             terminal.note("Made " + Output.count(steps.size(), "change") + ".");
         } else if (rights.changesRevision()) {
             rights.execute();
+        }
+        if (!rights.missingAcls().isEmpty()) {
+            throw new CommandException(
+                    CommandException.Reason.DENIED,
+                    "The services lack " + Output.count(rights.missingAcls().size(), "ACL")
+                            + " that your team may not grant. Ask the team of each resource for an AccessRules, or an"
+                            + " administrator to add the resource to your team. Then run the command again.",
+                    null);
         }
     }
 

@@ -31,6 +31,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The changes of users, ACLs, quotas, owners and the revision. A node plans them, and makes them in one transaction. */
 final class RightsPlan {
@@ -66,7 +67,11 @@ final class RightsPlan {
                 .setUsers(declared.users().parallelStream()
                         .map(user -> user(user.name(), salts))
                         .toList())
-                .setAcls(declared.acls().stream().map(RightsPlan::acl).toList())
+                .setAcls(Stream.concat(
+                                declared.acls().stream().map(RightsPlan::acl),
+                                declared.needs().acls().stream()
+                                        .map(needed -> acl(needed).setNeeded(true)))
+                        .toList())
                 .setQuotas(declared.quotas().entrySet().stream()
                         .map(quota -> quota(quota.getKey(), quota.getValue()))
                         .toList());
@@ -109,6 +114,11 @@ final class RightsPlan {
                 .filter(step -> step.kind() == ObjectKind.USER && step.action() == action)
                 .map(Step::name)
                 .collect(Collectors.toSet());
+    }
+
+    /** The ACLs that services need, and that the user's team may not grant. */
+    List<String> missingAcls() {
+        return planned.missingAcls();
     }
 
     boolean changesRevision() {

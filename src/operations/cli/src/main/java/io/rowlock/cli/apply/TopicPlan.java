@@ -14,10 +14,12 @@ import io.rowlock.protocol.declaration.ChangeAction;
 import io.rowlock.protocol.declaration.ObjectKind;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Consumer;
@@ -33,6 +35,7 @@ final class TopicPlan {
     private final List<String> obstacles = new ArrayList<>();
     private final List<Topic> created = new ArrayList<>();
     private final Map<Topic, List<SettingChange>> altered = new LinkedHashMap<>();
+    private final Set<String> needed = new HashSet<>();
     private final List<Topic> grown = new ArrayList<>();
     private final List<FactorChange> resized = new ArrayList<>();
     private final List<Tombstone> deleted = new ArrayList<>();
@@ -54,6 +57,10 @@ final class TopicPlan {
                 kept.put(topic.name(), topic);
                 planPartitions(topic, partitions.size());
             }
+        }
+        for (Topic topic : NeededTopics.toCreate(session, declared)) {
+            planCreation(topic);
+            needed.add(topic.name());
         }
         planReplicas(kept, existing);
         planSettings(kept);
@@ -109,7 +116,7 @@ final class TopicPlan {
     }
 
     private void send(TopicRequests requests) {
-        requests.create(created);
+        requests.create(created, needed);
         requests.alter(altered);
         requests.addPartitions(grown);
     }

@@ -26,6 +26,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +41,8 @@ record TopicRequests(AdminSession session, boolean validateOnly) {
     private record Result(
             String topic, short error, @Nullable String message) {}
 
-    void create(List<Topic> topics) {
+    /** @param shared the topics that another service's run may have created since the plan */
+    void create(List<Topic> topics, Set<String> shared) {
         send(topics, "create", batch -> {
             CreateTopicsRequest request = (CreateTopicsRequest) AdminRequest.createTopics(
                             batch.stream().map(TopicRequests::newTopic).toList(), session.requestTimeoutMs())
@@ -49,7 +51,10 @@ record TopicRequests(AdminSession session, boolean validateOnly) {
                     .sendToAny(request.setValidateOnly(validateOnly), CreateTopicsResponse.class)
                     .topics()
                     .stream()
-                    .map(each -> new Result(each.name(), each.errorCode(), each.errorMessage()));
+                    .map(each ->
+                            shared.contains(each.name()) && each.errorCode() == ErrorCode.TOPIC_ALREADY_EXISTS.code()
+                                    ? new Result(each.name(), ErrorCode.NONE.code(), null)
+                                    : new Result(each.name(), each.errorCode(), each.errorMessage()));
         });
     }
 

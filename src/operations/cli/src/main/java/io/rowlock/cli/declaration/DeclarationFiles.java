@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Finds and reads the files of {@code rowlock apply}. */
 public final class DeclarationFiles {
@@ -29,14 +30,19 @@ public final class DeclarationFiles {
     private final ResourceReader resources;
     private final Set<Path> seen = new HashSet<>();
 
-    private DeclarationFiles(Terminal terminal) {
+    private DeclarationFiles(Terminal terminal, @Nullable String namespace) {
         this.terminal = terminal;
-        this.resources = new ResourceReader(terminal::note);
+        this.resources = new ResourceReader(terminal::note, namespace);
     }
 
     /** @param sources files, directories, or {@code -} for standard input */
     public static Declarations read(Terminal terminal, List<String> sources) {
-        DeclarationFiles files = new DeclarationFiles(terminal);
+        return read(terminal, sources, null);
+    }
+
+    /** @param namespace that of the services' accounts, or null to take it from each resource */
+    public static Declarations read(Terminal terminal, List<String> sources, @Nullable String namespace) {
+        DeclarationFiles files = new DeclarationFiles(terminal, namespace);
         for (String source : sources) {
             if (!source.equals(Terminal.STANDARD_INPUT) && new File(source).isDirectory()) {
                 files.readDirectory(Path.of(source), 1);

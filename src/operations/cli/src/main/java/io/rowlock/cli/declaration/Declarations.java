@@ -23,12 +23,20 @@ public record Declarations(
         List<User> users,
         Set<AclBinding> acls,
         Map<List<Quotas.Part>, Map<String, Double>> quotas,
+        Needs needs,
         List<Schema> schemas) {
 
     /** The count of partitions or replicas that a file leaves to the cluster. */
     public static final int UNSPECIFIED = -1;
 
     public record Topic(String location, String name, int partitions, int replicas, Map<String, Setting> config) {}
+
+    /**
+     * What services need, and no other resource declares. The run creates what is missing, and takes nothing from other owners.
+     *
+     * @param models by a topic's name, the topic whose number of partitions it is to get
+     */
+    public record Needs(List<Topic> topics, Map<String, String> models, Set<AclBinding> acls) {}
 
     public record Setting(String location, String value) {}
 

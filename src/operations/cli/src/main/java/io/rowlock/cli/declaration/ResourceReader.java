@@ -7,6 +7,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Checks the fields that all resources share, and passes each resource to the reader of its kind. */
 final class ResourceReader {
@@ -18,7 +19,7 @@ final class ResourceReader {
             "kafka.strimzi.io/v1alpha1");
     private static final List<String> LISTS = List.of("List", "KafkaTopicList", "KafkaUserList");
 
-    /** Those of Kubernetes' ObjectMeta. Only the name and two annotations have an effect. */
+    /** Those of Kubernetes' ObjectMeta. Only the name, two annotations and the namespace of a service have an effect. */
     private static final List<String> METADATA = List.of(
             "name",
             "namespace",
@@ -39,14 +40,17 @@ final class ResourceReader {
 
     private final TopicReader topics;
     private final RightsReader rights;
+    private final TeamReader teams = new TeamReader();
+    private final NeedsReader needs;
     private final SchemaReader schemas = new SchemaReader();
     private final Consumer<String> notes;
     private boolean hasDeclarations;
 
-    ResourceReader(Consumer<String> notes) {
+    ResourceReader(Consumer<String> notes, @Nullable String namespace) {
         this.notes = notes;
         topics = new TopicReader(notes);
         rights = new RightsReader(notes);
+        needs = new NeedsReader(notes, namespace);
     }
 
     /** @param files returns the text of the file that a field names */
@@ -67,6 +71,8 @@ final class ResourceReader {
         Map<String, Consumer<Field>> readers = Map.of(
                 Vocabulary.TOPIC, topics::readTopic,
                 Vocabulary.USER, rights::readUser,
+                Vocabulary.TEAM, each -> teams.read(each, rights),
+                Vocabulary.SERVICE_NEEDS, needs::read,
                 Vocabulary.TOMBSTONE, topics::readTombstone,
                 Vocabulary.ACCESS_RULES, rights::readAccessRules,
                 Vocabulary.CLIENT_QUOTA, rights::readClientQuota,
@@ -106,7 +112,14 @@ final class ResourceReader {
     }
 
     Declarations declarations() {
+        teams.checkOverlaps();
         return new Declarations(
-                topics.topics, topics.tombstones, rights.users, rights.acls, rights.quotas, schemas.ordered());
+                topics.topics.stream().map(needs::withNeededSettings).toList(),
+                topics.tombstones,
+                rights.users,
+                rights.acls,
+                rights.quotas,
+                needs.beyond(topics, rights.acls),
+                schemas.ordered());
     }
 }

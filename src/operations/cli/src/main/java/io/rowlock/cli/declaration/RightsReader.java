@@ -115,7 +115,7 @@ final class RightsReader {
         readRules(principal.name(), spec.get("acls"));
     }
 
-    private void readRules(String principal, Field rules) {
+    void readRules(String principal, Field rules) {
         for (Field rule : rules.items()) {
             rule.allowOnly("resource", "type", "host", "operation", "operations");
             Field resource = rule.get("resource").allowOnly("type", "name", "patternType");
@@ -135,15 +135,19 @@ final class RightsReader {
                         host.isMissing() ? "*" : host.name(),
                         operation.choice(Vocabulary.OPERATIONS),
                         permission.isMissing() ? Permission.ALLOW : permission.choice(Vocabulary.PERMISSIONS));
-                String mismatch = acl.mismatch();
-                if (mismatch != null) {
-                    throw rule.error("has an ACL that cannot match. " + mismatch);
-                }
-                acls.add(acl);
+                add(acl, rule);
             }
-            if (acls.size() > ACLS_MAX) {
-                throw rule.error("exceeds the limit of " + ACLS_MAX + " ACLs. Use prefixes.");
-            }
+        }
+    }
+
+    void add(AclBinding acl, Field declaration) {
+        String mismatch = acl.mismatch();
+        if (mismatch != null) {
+            throw declaration.error("has an ACL that cannot match. " + mismatch);
+        }
+        acls.add(acl);
+        if (acls.size() > ACLS_MAX) {
+            throw declaration.error("exceeds the limit of " + ACLS_MAX + " ACLs. Use prefixes.");
         }
     }
 

@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 /** Reads the kinds KafkaTopic and TopicTombstone. */
 final class TopicReader {
 
-    private static final int TOPICS_MAX = 50_000;
+    static final int TOPICS_MAX = 50_000;
     private static final int SETTINGS_MAX = 100;
     private static final Pattern NAME = Pattern.compile("(?!\\.\\.?$)[A-Za-z0-9._-]{1,249}");
 
@@ -64,7 +64,10 @@ final class TopicReader {
     }
 
     private static Field name(Field resource) {
-        Field name = ResourceReader.name(resource, "topicName");
+        return checkedName(ResourceReader.name(resource, "topicName"));
+    }
+
+    static Field checkedName(Field name) {
         if (!NAME.matcher(name.name()).matches()) {
             throw name.error("is not a topic name. Write up to 249 ASCII letters, digits, '.', '_' and '-'.");
         }
@@ -75,7 +78,7 @@ final class TopicReader {
         return field.isAbsent() ? Declarations.UNSPECIFIED : field.count(max);
     }
 
-    private static Map<String, Setting> settings(Field config) {
+    static Map<String, Setting> settings(Field config) {
         if (config.names().size() > SETTINGS_MAX) {
             throw config.error("has more than " + SETTINGS_MAX + " settings.");
         }

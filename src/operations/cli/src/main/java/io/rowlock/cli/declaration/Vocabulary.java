@@ -2,6 +2,7 @@ package io.rowlock.cli.declaration;
 
 import io.rowlock.admin.CommandException;
 import io.rowlock.admin.Quotas;
+import io.rowlock.cli.yaml.Field;
 import io.rowlock.protocol.acl.AclOperation;
 import io.rowlock.protocol.acl.PatternType;
 import io.rowlock.protocol.acl.Permission;
@@ -24,6 +25,8 @@ public final class Vocabulary {
     static final String ACCESS_RULES = "AccessRules";
     static final String CLIENT_QUOTA = "ClientQuota";
 
+    static final String TEAM = "Team";
+    static final String SERVICE_NEEDS = "ServiceNeeds";
     static final String SCRAM = "scram-sha-512";
     static final String USER_PREFIX = "User:";
 
@@ -57,6 +60,11 @@ public final class Vocabulary {
     /** Whether reassignments set this setting for a while. It is not exported, and stays unless a file declares it. */
     public static boolean isThrottle(String setting) {
         return setting.endsWith(".replication.throttled.replicas");
+    }
+
+    /** Returns the principal of the user that a field names, with or without {@code User:}. */
+    static String principal(Field user) {
+        return user.name().startsWith(USER_PREFIX) ? user.name() : USER_PREFIX + user.name();
     }
 
     /** Returns the word for a value. */

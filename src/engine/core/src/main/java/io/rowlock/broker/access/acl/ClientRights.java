@@ -86,7 +86,7 @@ final class ClientRights {
     }
 
     /** An unknown address matches every DENY, and no ALLOW that names a host. */
-    private boolean matchesHost(Acl acl) {
+    boolean matchesHost(Acl acl) {
         if (acl.host().equals(Acl.WILDCARD)) {
             return true;
         }

@@ -11,17 +11,16 @@ import io.rowlock.ports.schema.FramedPayload;
 import io.rowlock.ports.schema.InvalidPayloadException;
 import io.rowlock.ports.schema.RecordSchemas;
 import io.rowlock.ports.schema.SchemaId;
+import io.rowlock.protocol.acl.AclNames;
 import io.rowlock.protocol.acl.AclOperation;
 import io.rowlock.protocol.acl.ResourceType;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Decodes the records of one write for a table. PostgreSQL parses those without a schema. Not thread-safe. */
 final class TableRows implements RecordMapper {
     /** As in the registry's ACLs, a subject follows the topic whose keys or values it describes. */
-    private static final Pattern SUBJECT_SUFFIX = Pattern.compile("(?<=.)-(key|value)$");
 
     /** The reason to park a record. */
     private static final class Undecodable extends Exception {
@@ -100,9 +99,6 @@ final class TableRows implements RecordMapper {
     }
 
     private boolean mayRead(String subject) {
-        return access.permits(
-                AclOperation.DESCRIBE,
-                ResourceType.TOPIC,
-                SUBJECT_SUFFIX.matcher(subject).replaceFirst(""));
+        return access.permits(AclOperation.DESCRIBE, ResourceType.TOPIC, AclNames.topicOfSubject(subject));
     }
 }

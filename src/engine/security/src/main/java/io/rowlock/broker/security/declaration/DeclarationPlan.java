@@ -8,10 +8,12 @@ import static io.rowlock.protocol.declaration.ChangeAction.UPDATE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.rowlock.broker.access.OrphanedRights;
+import io.rowlock.broker.access.Principal;
 import io.rowlock.broker.access.acl.Acl;
 import io.rowlock.broker.access.acl.AclRules;
 import io.rowlock.broker.access.acl.AclSet;
 import io.rowlock.broker.access.acl.Administrators;
+import io.rowlock.broker.access.acl.TeamRights;
 import io.rowlock.broker.access.quota.ClientQuotas;
 import io.rowlock.broker.cluster.image.EntryEditor;
 import io.rowlock.broker.security.sasl.ScramChanges;
@@ -56,6 +58,7 @@ public final class DeclarationPlan {
 
     private final List<Change> changes = new ArrayList<>();
     private final List<Consumer<EntryEditor>> writes = new ArrayList<>();
+    private List<Acl> missingAcls = List.of();
     private boolean changesRevision;
     private @Nullable Rejection rejection;
 
@@ -70,9 +73,13 @@ public final class DeclarationPlan {
 
     public static DeclarationPlan of(StoredEntries stored, Declared declared, Administrators administrators) {
         DeclarationPlan plan = new DeclarationPlan(stored, declared, administrators);
+        Set<Acl> acls = plan.authorize();
+        if (plan.rejection != null) {
+            return plan;
+        }
         plan.planRevision();
         plan.planUsers();
-        plan.planAcls();
+        plan.planAcls(acls);
         plan.planQuotas();
         plan.planPasswords();
         plan.planTombstones(plan.planNames(ObjectKind.TOPIC, declared.topics()));
@@ -115,6 +122,11 @@ public final class DeclarationPlan {
         return Collections.unmodifiableList(changes);
     }
 
+    /** The needed ACLs that another team has yet to grant. */
+    public List<Acl> missingAcls() {
+        return missingAcls;
+    }
+
     public boolean changesRevision() {
         return changesRevision;
     }
@@ -130,6 +142,35 @@ public final class DeclarationPlan {
         if (rejection == null) {
             rejection = new Rejection(error, message);
         }
+    }
+
+    /** Returns the ACLs that the owner is to have. A team's rights are checked here, so that a revocation cannot race with the writes. */
+    private Set<Acl> authorize() {
+        Principal member = declared.teamMember();
+        TeamRights team = member == null
+                ? null
+                : TeamRights.of(stored.get(AclSet.STORED), member, administrators.address(), declared.owner());
+        if (member != null && team == null) {
+            reject(
+                    ErrorCode.CLUSTER_AUTHORIZATION_FAILED,
+                    member + " is not a member of the team of the owner " + declared.owner() + ".");
+            return Set.of();
+        }
+        NeededAcls needs =
+                NeededAcls.of(stored, declared, team, administrators.settings().allowIfNoAcl());
+        missingAcls = needs.missing();
+        if (team != null) {
+            new TeamCheck(stored, declared, team)
+                    .problem(needs.owned())
+                    .ifPresent(problem -> reject(ErrorCode.CLUSTER_AUTHORIZATION_FAILED, problem));
+        }
+        if (needs.owned().stream().anyMatch(acl -> TeamRights.isMembership(acl, declared.owner()))) {
+            reject(
+                    ErrorCode.POLICY_VIOLATION,
+                    "The owner " + declared.owner() + " is for the files of the team that this run declares."
+                            + " Declare the team with another --owner.");
+        }
+        return needs.owned();
     }
 
     /** An equal revision is accepted, because a Job may be retried, and because Argo CD renders every release as revision 1. */
@@ -204,11 +245,11 @@ public final class DeclarationPlan {
         writes.add(declared.passwords()::applyTo);
     }
 
-    private void planAcls() {
+    private void planAcls(Set<Acl> owned) {
         Set<Acl> acls = new HashSet<>(stored.get(AclSet.STORED).all());
-        OwnershipChange ownership = claim(ObjectKind.ACL, declared.acls(), Acl::key);
+        OwnershipChange ownership = claim(ObjectKind.ACL, owned, Acl::key);
         Map<List<String>, List<String>> put = new HashMap<>();
-        for (Acl acl : declared.acls()) {
+        for (Acl acl : owned) {
             add(ownership, acl.key(), Change.of(action(!acls.add(acl), false), acl));
             // The empty value also takes the ACL from a link, which would otherwise remove it with its source's.
             put.put(acl.key(), List.of());

@@ -1,5 +1,6 @@
 package io.rowlock.broker.security.declaration;
 
+import io.rowlock.broker.access.Principal;
 import io.rowlock.broker.access.acl.Acl;
 import io.rowlock.broker.access.quota.ClientQuotas;
 import io.rowlock.broker.access.quota.QuotaEntity;
@@ -8,6 +9,7 @@ import io.rowlock.broker.security.sasl.ScramChanges;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Everything that one owner declares. All parts are valid.
@@ -18,6 +20,8 @@ import java.util.Set;
  * @param takesOver whether objects may be taken from other owners
  * @param keepsOmitted whether the owner keeps its users, ACLs and quotas that are not declared here
  * @param passwords the credentials of some of the users; the others keep theirs
+ * @param neededAcls those of the ACLs that another owner may grant instead
+ * @param teamMember the caller, if it has only the rights of a team
  */
 public record Declared(
         String owner,
@@ -32,7 +36,9 @@ public record Declared(
         Set<String> users,
         ScramChanges passwords,
         Set<Acl> acls,
-        Map<Quota, Double> quotas) {
+        Map<Quota, Double> quotas,
+        Set<Acl> neededAcls,
+        @Nullable Principal teamMember) {
 
     /** One limit of one entity. */
     public record Quota(QuotaEntity entity, QuotaKey key) {

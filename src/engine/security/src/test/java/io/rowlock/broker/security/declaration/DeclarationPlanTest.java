@@ -2,6 +2,7 @@ package io.rowlock.broker.security.declaration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rowlock.broker.access.Principal;
 import io.rowlock.broker.access.acl.Acl;
 import io.rowlock.broker.access.acl.AclRules;
 import io.rowlock.broker.access.acl.AclSet;
@@ -43,6 +44,45 @@ class DeclarationPlanTest {
     }
 
     @Test
+    void aTeamHasItsOwnLimitAndSubjects() {
+        run(entries -> AclRules.create(
+                entries,
+                List.of(
+                        Acl.fromKey(List.of("USER", "LITERAL", "Team:shop", "User:bob", "*", "ALTER", "ALLOW")),
+                        Acl.fromKey(List.of("TOPIC", "PREFIXED", "topic", "User:bob", "*", "ALL", "ALLOW")))));
+        int max = TeamCheck.MAX_OBJECTS;
+
+        assertThat(apply(ofTeam("shop/a", acls(0, max - 1), Set.of("topic1-value")))
+                        .rejection())
+                .isNull();
+        assertRejected(ofTeam("shop/b", acls(max - 1, max + 1), Set.of()), "at most 2000 ACLs");
+        assertThat(apply(ofTeam("shop/b", acls(max - 1, max), Set.of())).rejection())
+                .isNull();
+        assertRejected(ofTeam("shop/c", Set.of(), Set.of("other-value")), "The subject other-value does not belong");
+        assertRejected(ofTeam("bank", Set.of(), Set.of()), "User:bob is not a member");
+    }
+
+    private static Declared ofTeam(String owner, Set<Acl> acls, Set<String> subjects) {
+        Set<String> none = Set.of();
+        return new Declared(
+                owner,
+                "bob",
+                1,
+                false,
+                false,
+                false,
+                none,
+                none,
+                subjects,
+                none,
+                new ScramChanges(),
+                acls,
+                Map.of(),
+                Set.of(),
+                Principal.user("bob"));
+    }
+
+    @Test
     void aNewUserNeedsAPassword() {
         Set<String> none = Set.of();
         assertRejected(
@@ -59,7 +99,9 @@ class DeclarationPlanTest {
                         Set.of("a"),
                         new ScramChanges(),
                         acls(0, 1),
-                        Map.of()),
+                        Map.of(),
+                        Set.of(),
+                        null),
                 "has no password");
     }
 
@@ -121,7 +163,9 @@ class DeclarationPlanTest {
                 Set.of(),
                 new ScramChanges(),
                 acls,
-                Map.of());
+                Map.of(),
+                Set.of(),
+                null);
     }
 
     private static Set<Acl> acls(int from, int to) {

@@ -1,5 +1,6 @@
 package io.rowlock.broker.security.api.declaration;
 
+import io.rowlock.broker.access.acl.Acl;
 import io.rowlock.broker.access.acl.Administrators;
 import io.rowlock.broker.api.ApiHandler;
 import io.rowlock.broker.api.ChangeAudit;
@@ -14,6 +15,7 @@ import io.rowlock.broker.security.declaration.Declared;
 import io.rowlock.broker.security.declaration.Owners;
 import io.rowlock.protocol.ApiKey;
 import io.rowlock.protocol.ErrorCode;
+import io.rowlock.protocol.acl.AclOperation;
 import io.rowlock.protocol.message.ApplyDeclarationsRequest;
 import io.rowlock.protocol.message.ApplyDeclarationsResponse;
 import java.util.concurrent.CompletionStage;
@@ -28,7 +30,8 @@ record ApplyDeclarationsHandler(
         Executor planners,
         MetadataStore store,
         MetadataUpdates updates,
-        LockoutGuard guard)
+        LockoutGuard guard,
+        boolean asTeam)
         implements ApiHandler<ApplyDeclarationsRequest, ApplyDeclarationsResponse> {
 
     @Override
@@ -36,7 +39,7 @@ record ApplyDeclarationsHandler(
             RequestContext context, ApplyDeclarationsRequest request, Consumer<ApplyDeclarationsResponse> reply) {
         Declared declared;
         try {
-            declared = DeclarationDecoder.decode(request, context.principal().name());
+            declared = DeclarationDecoder.decode(request, context.principal(), asTeam);
         } catch (DeclarationDecoder.InvalidDeclarationException e) {
             reply.accept(failed(ErrorCode.INVALID_REQUEST, String.valueOf(e.getMessage())));
             return;
@@ -54,7 +57,21 @@ record ApplyDeclarationsHandler(
                         outcome,
                         ApplyDeclarationsHandler::response,
                         ApplyDeclarationsHandler::failed)
-                .thenAccept(reply);
+                .thenAcceptAsync(
+                        response -> {
+                            if (response.errorCode() == ErrorCode.CLUSTER_AUTHORIZATION_FAILED.code()) {
+                                // This writes the denial to the audit log. The request would have needed an
+                                // administrator.
+                                context.access().authorizeCluster(AclOperation.ALTER);
+                            }
+                            reply.accept(response);
+                        },
+                        context);
+    }
+
+    /** Returns the handler for callers that have only the rights of a team. */
+    ApplyDeclarationsHandler forTeams() {
+        return new ApplyDeclarationsHandler(latest, planners, store, updates, guard, true);
     }
 
     private CompletionStage<Committed<DeclarationPlan>> plan(Declared declared, Administrators administrators) {
@@ -89,6 +106,7 @@ record ApplyDeclarationsHandler(
         return new ApplyDeclarationsResponse()
                 .setPlanChecksum(plan.checksum())
                 .setChangesRevision(plan.changesRevision())
+                .setMissingAcls(plan.missingAcls().stream().map(Acl::toString).toList())
                 .setChanges(plan.changes().stream()
                         .map(change -> new ApplyDeclarationsResponse.DeclarationChange()
                                 .setAction(change.action().label())

@@ -1,5 +1,8 @@
 package io.rowlock.broker.security.api.declaration;
 
+import io.rowlock.broker.access.acl.Access;
+import io.rowlock.broker.access.acl.AclSet;
+import io.rowlock.broker.access.acl.TeamRights;
 import io.rowlock.broker.api.ApiHandler;
 import io.rowlock.broker.api.ApiTable;
 import io.rowlock.broker.api.AuthorizationRule;
@@ -12,8 +15,10 @@ import io.rowlock.broker.security.api.LockoutGuard;
 import io.rowlock.protocol.ApiKey;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.acl.AclOperation;
+import io.rowlock.protocol.acl.ResourceType;
 import io.rowlock.protocol.message.ApplyDeclarationsRequest;
 import io.rowlock.protocol.message.ApplyDeclarationsResponse;
+import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -36,11 +41,17 @@ public final class DeclarationApis {
             MetadataStore store,
             MetadataUpdates updates,
             LockoutGuard guard) {
-        apis.serve(
-                ApiKey.APPLY_DECLARATIONS,
-                DeclarationApis::authorize,
-                new ApplyDeclarationsHandler(latest, planners, store, updates, guard),
-                ListenerKind.CLIENT);
+        ApplyDeclarationsHandler declarations =
+                new ApplyDeclarationsHandler(latest, planners, store, updates, guard, false);
+        AuthorizationRule<ApplyDeclarationsRequest, ApplyDeclarationsResponse> rule =
+                (context, request, reply, handler) -> {
+                    if (actsAsTeam(context, request.owner(), guard.image().get())) {
+                        declarations.forTeams().handle(context, request, reply);
+                    } else {
+                        authorize(context, request, reply, handler);
+                    }
+                };
+        apis.serve(ApiKey.APPLY_DECLARATIONS, rule, declarations, ListenerKind.CLIENT);
         apis.serve(
                 ApiKey.DESCRIBE_SCRAM_SALTS,
                 AuthorizationRule.cluster(
@@ -48,6 +59,20 @@ public final class DeclarationApis {
                         (request, error) -> DescribeScramSaltsHandler.failed(error, error.defaultMessage())),
                 new DescribeScramSaltsHandler(latest, updates),
                 ListenerKind.CLIENT);
+    }
+
+    /** A member who may describe the cluster also plans as the team, because its plan must equal the changes that it can make. */
+    private static boolean actsAsTeam(RequestContext context, String owner, MetadataImage image) {
+        Access access = context.access();
+        InetSocketAddress client = context.clientAddress();
+        return !(access.permitsCluster(AclOperation.ALTER) && access.permitsCluster(AclOperation.ALTER_CONFIGS))
+                && access.permits(AclOperation.ALTER, ResourceType.USER, TeamRights.resourceOf(owner))
+                && TeamRights.of(
+                                AclSet.in(image),
+                                context.principal(),
+                                client == null ? null : client.getAddress(),
+                                owner)
+                        != null;
     }
 
     /**
@@ -68,7 +93,9 @@ public final class DeclarationApis {
             if (!context.access().authorizeCluster(operation)) {
                 reply.accept(ApplyDeclarationsHandler.failed(
                         ErrorCode.CLUSTER_AUTHORIZATION_FAILED,
-                        "The request needs the operation " + operation + " on the cluster."));
+                        "The request needs the operation " + operation
+                                + " on the cluster. The member of a team needs none, and passes"
+                                + " the team's name as --owner."));
                 return;
             }
         }

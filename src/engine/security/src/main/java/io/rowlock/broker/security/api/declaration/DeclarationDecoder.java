@@ -2,6 +2,7 @@ package io.rowlock.broker.security.api.declaration;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.rowlock.broker.access.Principal;
 import io.rowlock.broker.access.acl.Acl;
 import io.rowlock.broker.access.quota.ClientQuotas;
 import io.rowlock.broker.access.quota.QuotaKey;
@@ -57,7 +58,9 @@ final class DeclarationDecoder {
 
     private DeclarationDecoder() {}
 
-    static Declared decode(ApplyDeclarationsRequest request, String caller) throws InvalidDeclarationException {
+    /** @param asTeam whether the caller has only the rights of a team */
+    static Declared decode(ApplyDeclarationsRequest request, Principal caller, boolean asTeam)
+            throws InvalidDeclarationException {
         if (!OWNER.matcher(request.owner()).matches()) {
             throw new InvalidDeclarationException(
                     "owner",
@@ -77,7 +80,7 @@ final class DeclarationDecoder {
         }
         return new Declared(
                 request.owner(),
-                caller,
+                caller.name(),
                 request.revision(),
                 request.resetRevision(),
                 request.takeOver(),
@@ -88,7 +91,9 @@ final class DeclarationDecoder {
                 users,
                 passwords,
                 acls(request.acls()),
-                quotas(request.quotas()));
+                quotas(request.quotas()),
+                acls(request.acls().stream().filter(DeclaredAcl::needed).toList()),
+                asTeam ? caller : null);
     }
 
     /** Returns the problem, or null. A password needs every mechanism, or the previous one would stay valid with the other. */
