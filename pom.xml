@@ -74,6 +74,7 @@
     <module>src/harness/ledger-app</module>
     <module>src/harness/spring-ledger-app</module>
     <module>src/harness/service-app</module>
+    <module>src/harness/needs-app</module>
     <module>src/harness/year-app</module>
     <module>src/harness/spring-year-app</module>
     <module>src/harness/microprofile-app</module>

@@ -142,6 +142,18 @@
     </dependency>
     <dependency>
       <groupId>io.rowlock</groupId>
+      <artifactId>rowlock-needs-app</artifactId>
+      <version>${project.version}</version>
+      <scope>provided</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.rowlock</groupId>
       <artifactId>rowlock-year-app</artifactId>
       <version>${project.version}</version>
       <scope>provided</scope>

@@ -97,12 +97,26 @@ final class SecuredNode implements AutoCloseable {
         return authority;
     }
 
+    /** Returns a directory like the one that the kubelet projects for a pod of the service account. */
+    Path serviceAccount(String namespace, String name) throws IOException, GeneralSecurityException {
+        Path directory = Files.createDirectories(files.resolve(namespace + "-" + name));
+        Files.writeString(directory.resolve("ca.crt"), authority.certificatePem());
+        Files.writeString(
+                directory.resolve("token"),
+                issuer.token("system:serviceaccount:" + namespace + ":" + name, Duration.ofHours(1)));
+        return directory;
+    }
+
     TokenIssuer issuer() {
         return issuer;
     }
 
     Admin admin() {
-        return new Login(address("SASL_SSL"), "SASL_SSL", "SCRAM-SHA-512", "admin", ADMIN_PASSWORD, userPem).admin();
+        return adminLogin().admin();
+    }
+
+    Login adminLogin() {
+        return new Login(address("SASL_SSL"), "SASL_SSL", "SCRAM-SHA-512", "admin", ADMIN_PASSWORD, userPem);
     }
 
     /** Returns valid credentials of {@link #USER}. */
@@ -111,7 +125,7 @@ final class SecuredNode implements AutoCloseable {
         return new Login(address(protocol), protocol, mechanism, USER, secret, userPem);
     }
 
-    private String address(String protocol) {
+    String address(String protocol) {
         return "127.0.0.1:" + process.setting("rowlock.listeners." + LISTENERS.get(protocol) + ".port");
     }
 

@@ -62,6 +62,11 @@ public final class ProjectLayout {
         return classPathOf("spring-ledger-app");
     }
 
+    /** A file that the build of the service with many kinds of channel has written. */
+    public static Path ofNeedsApp(String file) {
+        return built(root().resolve("src/harness/needs-app/target").resolve(file));
+    }
+
     /** The ordinary year's service on Quarkus. */
     public static Path yearAppJar() {
         return built(root().resolve("src/harness/year-app/target/quarkus-app/quarkus-run.jar"));

@@ -4,6 +4,7 @@ import io.rowlock.client.StartOffset;
 import io.rowlock.client.Subscription;
 import io.rowlock.client.TopicPartition;
 import io.rowlock.connector.attribute.ConnectorAttributesIncomingConfiguration;
+import io.rowlock.connector.attribute.ConnectorAttributesOutgoingConfiguration;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -41,6 +42,20 @@ public final class TopicSelection {
         return config.getTopics()
                 .map(TopicSelection::list)
                 .orElseGet(() -> List.of(config.getTopic().orElseGet(() -> baseChannelName(config.getChannel()))));
+    }
+
+    /** Returns the topic of the records that name none. */
+    public static String target(ConnectorAttributesOutgoingConfiguration config) {
+        return config.getTopic().orElseGet(config::getChannel);
+    }
+
+    public static String replyTopic(ConnectorAttributesOutgoingConfiguration config) {
+        return config.getReplyTopic().orElseGet(() -> target(config) + "-replies");
+    }
+
+    /** Returns the topic in which a topic's scheduled records wait. */
+    public static String schedulingTopic(String topic) {
+        return topic + ".scheduled";
     }
 
     static List<String> list(String commaSeparated) {

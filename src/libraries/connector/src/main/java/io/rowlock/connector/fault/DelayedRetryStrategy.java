@@ -51,7 +51,8 @@ public final class DelayedRetryStrategy implements FailureStrategy {
         timeoutMillis = config.getDelayedRetryTopicTimeout();
     }
 
-    private static List<String> topics(ConnectorAttributesIncomingConfiguration config) {
+    /** @throws IllegalArgumentException if a name does not end with a delay */
+    public static List<String> topics(ConnectorAttributesIncomingConfiguration config) {
         String channel = TopicSelection.baseChannelName(config.getChannel());
         List<String> topics = config.getDelayedRetryTopicTopics()
                 .map(names -> Arrays.stream(names.split(",")).map(String::strip).toList())

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.rowlock.client.OutgoingRecord;
 import io.rowlock.client.RecordHeader;
 import io.rowlock.connector.ScheduledDelivery;
+import io.rowlock.connector.config.TopicSelection;
 import java.util.ArrayList;
 import java.util.List;
 import org.eclipse.microprofile.reactive.messaging.Message;
@@ -16,7 +17,7 @@ final class Intake {
     private Intake() {}
 
     static String of(String topic) {
-        return topic + ".scheduled";
+        return TopicSelection.schedulingTopic(topic);
     }
 
     /** @param partition null to partition by the key */

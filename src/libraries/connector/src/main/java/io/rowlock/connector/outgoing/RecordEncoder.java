@@ -19,6 +19,7 @@ import io.rowlock.connector.compat.UpstreamRecord;
 import io.rowlock.connector.config.ApplicationBeans;
 import io.rowlock.connector.config.DeclaredTypes;
 import io.rowlock.connector.config.ResultShapes;
+import io.rowlock.connector.config.TopicSelection;
 import io.rowlock.connector.reply.ReplyConsumer;
 import io.rowlock.connector.serde.ChannelJson;
 import io.rowlock.connector.serde.Encoder;
@@ -78,7 +79,7 @@ final class RecordEncoder {
             @Nullable CustomPartitioning partitioning) {
         this.partitioning = partitioning;
         this.worker = worker;
-        topic = config.getTopic().orElseGet(config::getChannel);
+        topic = TopicSelection.target(config);
 
         partition = config.getPartition();
         propagation = new KeyPropagation(config, attributes);

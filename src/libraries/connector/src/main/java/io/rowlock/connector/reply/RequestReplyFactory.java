@@ -7,6 +7,7 @@ import io.rowlock.connector.config.Attribute;
 import io.rowlock.connector.config.AttributeSources;
 import io.rowlock.connector.config.ClientConfigMapper;
 import io.rowlock.connector.config.ResolvedConfig;
+import io.rowlock.connector.config.TopicSelection;
 import io.rowlock.connector.serde.ChannelJson;
 import io.rowlock.connector.serde.Decoder;
 import io.rowlock.connector.serde.SerdeWorker;
@@ -79,12 +80,11 @@ public class RequestReplyFactory implements EmitterFactory<RequestReplyEmitter<O
         ResolvedConfig resolved = ResolvedConfig.of(own, attributes.values());
         Config channel = resolved.config();
         ConnectorAttributesOutgoingConfiguration settings = new ConnectorAttributesOutgoingConfiguration(channel);
-        String requests = settings.getTopic().orElse(emitter.name());
         ReplyConsumer replies = new ReplyConsumer(
                 ClientConfigMapper.createClient(
                         execution.vertx().getDelegate(), settings, resolved.attributes(), applicationBeans),
-                requests,
-                channel.getOptionalValue("reply.topic", String.class).orElse(requests + "-replies"),
+                TopicSelection.target(settings),
+                TopicSelection.replyTopic(settings),
                 channel.getOptionalValue("reply.partition", Integer.class).orElse(-1));
         all.add(replies);
         Duration limit = Duration.ofMillis(

@@ -4,7 +4,6 @@ import io.rowlock.client.Admin;
 import io.rowlock.client.NewTopic;
 import io.rowlock.client.TopicDescription;
 import io.smallrye.mutiny.Uni;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -19,8 +18,14 @@ public final class AuxiliaryTopics {
 
     private static final System.Logger LOG = System.getLogger(AuxiliaryTopics.class.getName());
 
+    private static final int RECORD_BYTES_MAX = 100 << 20;
+
     /** Fits any record of the channel's topic plus the added headers: 100 MiB is Kafka's default request limit. */
-    private static final Map<String, String> CONFIGS = Map.of("max.message.bytes", Integer.toString(100 << 20));
+    public static final Map<String, String> CONFIGS = Map.of("max.message.bytes", Integer.toString(RECORD_BYTES_MAX));
+
+    /** Dead letters have no time limit, because their originals expire. */
+    public static final Map<String, String> DEAD_LETTER_CONFIGS =
+            Map.of("max.message.bytes", Integer.toString(RECORD_BYTES_MAX), "retention.ms", "-1");
 
     private final Admin admin;
 
@@ -37,11 +42,9 @@ public final class AuxiliaryTopics {
         return ensureExists(topic, model, CONFIGS);
     }
 
-    /** Like {@link #ensureExists}, for dead letters. They have no time limit, because their originals expire. */
+    /** Like {@link #ensureExists}, for dead letters. */
     public Uni<Integer> ensureExistsForDeadLetters(String topic, String model) {
-        Map<String, String> configs = new HashMap<>(CONFIGS);
-        configs.put("retention.ms", "-1");
-        return ensureExists(topic, model, configs);
+        return ensureExists(topic, model, DEAD_LETTER_CONFIGS);
     }
 
     private Uni<Integer> ensureExists(String topic, String model, Map<String, String> configs) {

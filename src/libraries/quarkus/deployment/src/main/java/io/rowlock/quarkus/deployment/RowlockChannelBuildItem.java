@@ -2,9 +2,11 @@ package io.rowlock.quarkus.deployment;
 
 import io.quarkus.builder.item.MultiBuildItem;
 import io.rowlock.connector.attribute.ConnectorAttributes;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.config.Config;
+import org.eclipse.microprofile.config.ConfigValue;
 
 /** A channel that the connector {@code rowlock} manages. */
 public final class RowlockChannelBuildItem extends MultiBuildItem {
@@ -35,11 +37,18 @@ public final class RowlockChannelBuildItem extends MultiBuildItem {
 
     /** Returns an attribute's value at build time, from the channel, the connector or {@code kafka.*}. */
     public Optional<String> configured(Config config, String attribute) {
+        return source(config, attribute).map(value -> text(value).strip());
+    }
+
+    /** Returns the property that sets an attribute. Its value is null if an expression in it cannot be resolved. */
+    Optional<ConfigValue> source(Config config, String attribute) {
         return Stream.of(property(attribute), CONNECTOR_PREFIX + attribute, "kafka." + attribute)
                 .map(config::getConfigValue)
-                .map(value -> value.getValue() == null ? value.getRawValue() : value.getValue())
-                .filter(value -> value != null && !value.isBlank())
-                .map(String::strip)
+                .filter(value -> !text(value).isBlank())
                 .findFirst();
+    }
+
+    private static String text(ConfigValue value) {
+        return Objects.requireNonNullElse(value.getValue(), Objects.requireNonNullElse(value.getRawValue(), ""));
     }
 }

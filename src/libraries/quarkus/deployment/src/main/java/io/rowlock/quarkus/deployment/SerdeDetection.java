@@ -66,11 +66,14 @@ final class SerdeDetection {
             detection.setDefault("batch", "true");
         }
         if (usages.stream().anyMatch(ChannelUsage::isTransactional)) {
-            // Instances with the same id would fence each other, and several can run on one host.
-            detection.setDefault(
-                    "transactional.id", "${quarkus.application.name}-" + channel.name() + "-${quarkus.uuid}");
+            detection.setDefault("transactional.id", defaultTransactionalId(channel));
         }
         return detection.attributes;
+    }
+
+    /** Instances with the same id would fence each other, and several can run on one host. */
+    static String defaultTransactionalId(RowlockChannelBuildItem channel) {
+        return "${quarkus.application.name}-" + channel.name() + "-${quarkus.uuid}";
     }
 
     /** Without the attribute, the connector splits a method's result or rejects the start, unless a serializer takes it whole. */
