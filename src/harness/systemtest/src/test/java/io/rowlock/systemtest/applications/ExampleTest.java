@@ -163,14 +163,9 @@ class ExampleTest {
         }
     }
 
-    private OutboxDatabase attach(String name) {
-        OutboxDatabase database = OutboxDatabase.create(node.postgres(), name);
-        node.set("rowlock.outbox.sources." + name + ".url", database.owner().url());
-        node.set(
-                "rowlock.outbox.sources." + name + ".username", database.owner().user());
-        node.set(
-                "rowlock.outbox.sources." + name + ".password", database.owner().password());
-        return database;
+    private OutboxDatabase emptyDatabase(String name) {
+        PostgresAccess owner = OutboxDatabase.createEmpty(node.postgres(), name);
+        return new OutboxDatabase(owner, owner);
     }
 
     private static void awaitState(OutboxDatabase shop, String order, String state) {
@@ -182,12 +177,11 @@ class ExampleTest {
         assumeTrue(Target.current() == Target.ROWLOCK);
         PageRun.requirePsql();
         node.start();
-        OutboxDatabase orders = attach("shop");
-        OutboxDatabase stock = attach("warehouse");
-        node.stop();
-        node.start();
+        OutboxDatabase orders = emptyDatabase("shop");
+        OutboxDatabase stock = emptyDatabase("warehouse");
+String server = orders.owner().url().replaceFirst("[^/]*$", "");
         try (PageRun page = new PageRun(node, orders.owner())) {
-            page.run(GuideSection.read(PAGE, "6. Deploy"));
+            page.run(GuideSection.read(PAGE, "6. Deploy").replace("jdbc:postgresql://db:5432/", server));
             try (Shop shop = new Shop(orders, "1h")) {
                 shop.assertRejectsInvalidForms();
                 String bread = shop.order("Ada", "bread", 2);
