@@ -179,7 +179,7 @@ class ExampleTest {
         node.start();
         OutboxDatabase orders = emptyDatabase("shop");
         OutboxDatabase stock = emptyDatabase("warehouse");
-String server = orders.owner().url().replaceFirst("[^/]*$", "");
+        String server = orders.owner().url().replaceFirst("[^/]*$", "");
         try (PageRun page = new PageRun(node, orders.owner())) {
             page.run(GuideSection.read(PAGE, "6. Deploy").replace("jdbc:postgresql://db:5432/", server));
             try (Shop shop = new Shop(orders, "1h")) {
