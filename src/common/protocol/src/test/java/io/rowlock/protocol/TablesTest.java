@@ -61,7 +61,8 @@ class TablesTest {
                         ApiKey.LIST_DELETED_TOPICS,
                         ApiKey.DESCRIBE_CONSUMERS,
                         ApiKey.ALTER_DATABASE,
-                        ApiKey.DESCRIBE_DATABASES);
+                        ApiKey.DESCRIBE_DATABASES,
+                        ApiKey.REPORT_FAILURE);
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.rowlock.sql;
 
 import io.rowlock.broker.consumer.ConsumerProgress;
+import io.rowlock.broker.consumer.TooManyOffsetsException;
 import java.sql.Array;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -27,10 +28,9 @@ public final class ProgressColumns {
     }
 
     /** Rejects a result that its query's limit has cut, because retention would not wait for the omitted consumers. */
-    public static void checkSize(long rows) throws SQLException {
+    public static void checkSize(long rows) {
         if (rows > ConsumerProgress.OFFSETS_MAX) {
-            throw new SQLException("The consumers of some topics have more than " + ConsumerProgress.OFFSETS_MAX
-                    + " offsets. Delete the groups that you no longer use");
+            throw new TooManyOffsetsException();
         }
     }
 }

@@ -94,6 +94,8 @@ import io.rowlock.protocol.message.ProduceRequest.PartitionProduceData;
 import io.rowlock.protocol.message.ProduceRequest.TopicProduceData;
 import io.rowlock.protocol.message.ProduceResponse;
 import io.rowlock.protocol.message.ProduceResponse.PartitionProduceResponse;
+import io.rowlock.protocol.message.ReportFailureRequest;
+import io.rowlock.protocol.message.ReportFailureResponse;
 import io.rowlock.protocol.message.RestoreTopicRequest;
 import io.rowlock.protocol.message.RestoreTopicResponse;
 import io.rowlock.protocol.message.RotateClusterSecretRequest;
@@ -164,6 +166,7 @@ class EveryVersionTest {
             ApiKey.LIST_DELETED_TOPICS,
             ApiKey.DESCRIBE_PROBLEMS,
             ApiKey.DESCRIBE_CONSUMERS,
+            ApiKey.REPORT_FAILURE,
             ApiKey.ACKNOWLEDGE_LOSSES,
             ApiKey.SCRUB,
             ApiKey.PREVIEW_CONFIGS,
@@ -294,6 +297,7 @@ class EveryVersionTest {
             case OFFSET_DELETE -> offsets().deletesOffsets(version);
             case RESTORE_TOPIC, LIST_DELETED_TOPICS -> restoresNothingWithoutABucket(version);
             case DESCRIBE_CONSUMERS -> describesNoConsumersOfAnUnknownTopic(version);
+            case REPORT_FAILURE -> rejectsALongFailureReport(version);
             case DESCRIBE_PROBLEMS -> describesProblems(version);
             case PREVIEW_CONFIGS -> previewsOnlyTopicsAndNodes(version);
             case SCRUB -> scrubs(version);
@@ -326,6 +330,15 @@ class EveryVersionTest {
         DescribeConsumersResponse found =
                 ask(ApiKey.DESCRIBE_CONSUMERS, version, new DescribeConsumersRequest().setTopic("never-created"));
         assertThat(found.errorCode()).isEqualTo(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION.code());
+    }
+
+    private void rejectsALongFailureReport(int version) throws IOException {
+        ReportFailureRequest report =
+                new ReportFailureRequest().setGroupId("group").setTopic("never-created");
+        ReportFailureResponse atLimit = ask(ApiKey.REPORT_FAILURE, version, report.setCause("x".repeat(1000)));
+        assertThat(atLimit.errorCode()).isEqualTo(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION.code());
+        ReportFailureResponse beyond = ask(ApiKey.REPORT_FAILURE, version, report.setCause("x".repeat(1001)));
+        assertThat(beyond.errorCode()).isEqualTo(ErrorCode.INVALID_REQUEST.code());
     }
 
     private void describesProblems(int version) throws IOException {

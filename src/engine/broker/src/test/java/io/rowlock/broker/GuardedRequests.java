@@ -96,6 +96,7 @@ import io.rowlock.protocol.message.OffsetForLeaderEpochRequest.OffsetForLeaderPa
 import io.rowlock.protocol.message.OffsetForLeaderEpochRequest.OffsetForLeaderTopic;
 import io.rowlock.protocol.message.PreviewConfigsRequest;
 import io.rowlock.protocol.message.ProduceRequest;
+import io.rowlock.protocol.message.ReportFailureRequest;
 import io.rowlock.protocol.message.RestoreTopicRequest;
 import io.rowlock.protocol.message.RotateClusterSecretRequest;
 import io.rowlock.protocol.message.ScrubRequest;
@@ -365,6 +366,8 @@ record GuardedRequests(String topic, UUID topicId, String group) {
                                 .setTopics(List.of(topic)),
                         onCluster(ALTER));
             case DESCRIBE_CONSUMERS -> needs(new DescribeConsumersRequest().setTopic(topic), onTopic(DESCRIBE));
+            case REPORT_FAILURE ->
+                needs(new ReportFailureRequest().setGroupId(group).setTopic(topic), onGroup(READ), onTopic(READ));
             case DESCRIBE_PROBLEMS -> needs(new DescribeProblemsRequest(), onCluster(DESCRIBE));
             case RESTORE_TOPIC -> needs(new RestoreTopicRequest(), onCluster(ALTER));
             case LIST_DELETED_TOPICS -> needs(new ListDeletedTopicsRequest(), onCluster(DESCRIBE));

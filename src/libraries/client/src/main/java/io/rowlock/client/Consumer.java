@@ -9,6 +9,7 @@ import io.rowlock.client.internal.metadata.ClientMetadata;
 import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -203,6 +204,16 @@ public final class Consumer {
     /** Describes each open transaction that has held back the records of an assigned partition for at least 10 s. */
     public List<String> awaitedTransactions() {
         return consumerLoop.awaitedTransactions();
+    }
+
+    /**
+     * Tells the cluster that the partition waits for a record whose processing keeps failing. The console and {@code rowlock group describe}
+     * show the exception to users who may read the topic. Call it at least every 10 s while that lasts. It does nothing without a
+     * group, or with Apache Kafka.
+     */
+    public void reportFailure(TopicPartition partition, long offset, Instant since, Throwable cause) {
+        String text = cause.toString();
+        consumerLoop.run(() -> consumerLoop.reportFailure(partition, offset, since, text));
     }
 
     /** Returns an immutable snapshot of the assigned partitions. */

@@ -7,6 +7,7 @@ import io.rowlock.broker.consumer.ConsumerStatus;
 import io.rowlock.broker.consumer.ConsumerStatus.Activity;
 import io.rowlock.broker.consumer.ConsumerStatus.Lag;
 import io.rowlock.broker.consumer.ConsumerStatus.Mark;
+import io.rowlock.protocol.message.DescribeConsumersResponse.PartitionBacklog;
 import io.rowlock.protocol.message.InspectOffsetsResponse.OffsetInspection;
 import io.rowlock.protocol.message.InspectOffsetsResponse.PartitionInspection;
 import java.time.Duration;
@@ -49,8 +50,11 @@ final class Assessment {
     /** Offsets that were deleted before the consumer committed them. The end is exclusive. */
     record Skipped(int partition, long first, long end) {}
 
-    /** @param skipped what this survey has found to be lost */
-    record Result(ConsumerStatus status, List<Skipped> skipped, boolean temporary) {}
+    /**
+     * @param skipped what this survey has found to be lost
+     * @param backlogs only if the survey is not stored
+     */
+    record Result(ConsumerStatus status, List<Skipped> skipped, boolean temporary, List<PartitionBacklog> backlogs) {}
 
     /** @param elapsedMillis since the previous status. 0 for a survey that is not stored */
     record Time(long nowMillis, long elapsedMillis) {}
@@ -64,9 +68,11 @@ final class Assessment {
     private final Activity activity;
     private final Map<Integer, Mark> marks = new TreeMap<>();
     private final List<Skipped> skipped = new ArrayList<>();
+    private final List<PartitionBacklog> backlogs = new ArrayList<>();
     private long unread;
     private boolean complete = true;
     private long oldestMillis = Long.MAX_VALUE;
+    private long ageStartMillis = Long.MAX_VALUE;
     private int sizePercent;
     private int beyondEnd;
 
@@ -114,7 +120,8 @@ final class Assessment {
                         assessment.lag(delaysRecords),
                         assessment.marks),
                 assessment.skipped,
-                progress.isTemporary());
+                progress.isTemporary(),
+                assessment.backlogs);
     }
 
     private Activity activity() {
@@ -183,7 +190,11 @@ final class Assessment {
         boolean waits = next.nextRecord() < partition.lastStableOffset();
         unread += Math.max(0, partition.highWatermark() - next.nextRecord());
         if (next.timestampMs() >= 0) {
-            oldestMillis = Math.min(oldestMillis, next.timestampMs());
+            ageStartMillis = Math.min(ageStartMillis, next.timestampMs());
+            oldestMillis = Math.min(oldestMillis, timestampOf(next));
+        }
+        if (time.elapsedMillis() == 0) {
+            backlogs.add(backlog(partition, next));
         }
         sizePercent = Math.max(sizePercent, next.sizePercent());
         if (offset != null) {
@@ -192,6 +203,27 @@ final class Assessment {
         } else if (progress.isPermanentGroup()) {
             put(index, last, markWithoutCommit(last, before, partition, next.nextRecord()));
         }
+    }
+
+    /** A record without a timestamp counts from its arrival. */
+    private static long timestampOf(OffsetInspection next) {
+        return next.recordTimestampMs() >= 0 ? next.recordTimestampMs() : next.timestampMs();
+    }
+
+    private PartitionBacklog backlog(PartitionInspection partition, OffsetInspection next) {
+        boolean hasLag = next.nextRecord() < partition.highWatermark();
+        long age = next.timestampMs() < 0 ? -1 : Math.max(0, time.nowMillis() - timestampOf(next));
+        PartitionBacklog backlog = new PartitionBacklog()
+                .setIndex(partition.index())
+                .setFirstOffset(next.nextRecord())
+                .setLagMs(hasLag ? age : 0)
+                .setAwaitsTransaction(hasLag && next.nextRecord() == partition.lastStableOffset());
+        partition.failures().stream()
+                .filter(each -> each.groupId().equals(progress.group()) && each.offset() >= next.nextRecord())
+                .forEach(each -> backlog.setFailingOffset(each.offset())
+                        .setFailingSinceMs(each.sinceMs())
+                        .setFailure(each.cause()));
+        return backlog;
     }
 
     /**
@@ -257,12 +289,12 @@ final class Assessment {
     private Lag lag(boolean delaysRecords) {
         long expiresAt = -1;
         int percent = sizePercent;
-        if (oldestMillis != Long.MAX_VALUE && settings.cleanupDelete() && settings.retentionMs() >= 0) {
+        if (ageStartMillis != Long.MAX_VALUE && settings.cleanupDelete() && settings.retentionMs() >= 0) {
             double limit = (double) settings.retentionMs()
                     + (delaysRecords ? settings.retentionConsumers().maxMillis() : 0);
-            expiresAt = shown((long) (oldestMillis + limit));
+            expiresAt = shown((long) (ageStartMillis + limit));
             percent = Math.max(
-                    percent, (int) Math.min(100, 100.0 * (time.nowMillis() - oldestMillis) / Math.max(1, limit)));
+                    percent, (int) Math.min(100, 100.0 * (time.nowMillis() - ageStartMillis) / Math.max(1, limit)));
         }
         ConsumerProgress.Waiting inbox = progress.waiting();
         long since = inbox.oldestMillis() >= 0 ? Math.min(oldestMillis, inbox.oldestMillis()) : oldestMillis;

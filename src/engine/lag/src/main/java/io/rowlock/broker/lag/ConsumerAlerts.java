@@ -7,6 +7,7 @@ import io.rowlock.broker.cluster.link.LinkedTopic;
 import io.rowlock.broker.config.topic.RetentionConsumers;
 import io.rowlock.broker.consumer.ConsumerId;
 import io.rowlock.broker.consumer.ConsumerKind;
+import io.rowlock.broker.consumer.ConsumerProgress;
 import io.rowlock.broker.consumer.ConsumerStatus;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -54,11 +55,13 @@ final class ConsumerAlerts {
      * Returns the problems of the next survey. A link's topic has none, because its consumers run in the source cluster.
      *
      * @param unreadDatabases their consumers have outdated statuses, and may be missing
+     * @param unreadTopics their consumers are missing
      */
     ConsumerAlerts next(
             Collection<TopicInfo> topics,
             List<Assessment.Result> consumers,
             Set<String> unreadDatabases,
+            Set<UUID> unreadTopics,
             long stallMillis,
             long nowMillis) {
         Map<UUID, List<Assessment.Result>> byTopic = consumers.stream()
@@ -66,7 +69,14 @@ final class ConsumerAlerts {
         ConsumerAlerts next = new ConsumerAlerts(new ArrayList<>(), new HashMap<>());
         for (TopicInfo topic : topics) {
             List<Assessment.Result> ofTopic = byTopic.getOrDefault(topic.id(), List.of());
-            if (!LinkedTopic.isLinked(topic.configs())) {
+            if (unreadTopics.contains(topic.id())) {
+                next.problems.add(new Problem(
+                        AlertKind.TOO_MANY_OFFSETS,
+                        topic.name(),
+                        "The consumers of topic " + topic.name() + " have more than " + ConsumerProgress.OFFSETS_MAX
+                                + " offsets. Their lag is unknown, so retention waits for them.",
+                        List.of()));
+            } else if (!LinkedTopic.isLinked(topic.configs())) {
                 ofTopic.stream()
                         .filter(each ->
                                 !unreadDatabases.contains(each.status().id().database()))

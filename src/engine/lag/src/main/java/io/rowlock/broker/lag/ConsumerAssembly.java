@@ -13,6 +13,8 @@ import io.rowlock.broker.outbox.source.DatabaseConsumers;
 import io.rowlock.protocol.ApiKey;
 import io.rowlock.protocol.message.DescribeConsumersRequest;
 import io.rowlock.protocol.message.DescribeConsumersResponse;
+import io.rowlock.protocol.message.ReportFailureRequest;
+import io.rowlock.protocol.message.ReportFailureResponse;
 import java.util.concurrent.Executor;
 
 /** The survey of all kinds of consumers, and the retention that waits for them. */
@@ -26,11 +28,13 @@ public final class ConsumerAssembly implements FeatureAssembly {
     private final OvertakenFetches overtaken;
     private final DeadLetterMonitor deadLetters;
     private final DroppedQueueRecords dropped;
+    private final ReportedFailures failures;
 
     public ConsumerAssembly(BrokerContext node, ConsumerStore store, GroupStore groups) {
         this.node = node;
         Executor readers = node.threads().readers();
-        OffsetInspector inspector = new OffsetInspector(node.partitions(), readers, node.clock());
+        this.failures = new ReportedFailures(node::image, node.clock());
+        OffsetInspector inspector = new OffsetInspector(node.partitions(), readers, node.clock(), failures);
         node.peers().serve(ApiKey.INSPECT_OFFSETS, inspector);
         this.survey = new ConsumerSurvey(
                 store,
@@ -92,7 +96,9 @@ public final class ConsumerAssembly implements FeatureAssembly {
         apis.<DescribeConsumersRequest, DescribeConsumersResponse>serve(
                 ApiKey.DESCRIBE_CONSUMERS,
                 AuthorizationRule.inHandler(),
-                new DescribeConsumersHandler(survey, node.scheduler()));
+                new DescribeConsumersHandler(survey, new WholeSurvey(survey), node.scheduler()));
+        apis.<ReportFailureRequest, ReportFailureResponse>serve(
+                ApiKey.REPORT_FAILURE, AuthorizationRule.inHandler(), failures);
     }
 
     @Override

@@ -19,6 +19,7 @@ import io.rowlock.ports.async.Stages;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -42,9 +43,9 @@ public final class ConsumerMonitor {
     static final Duration INTERVAL = Duration.ofSeconds(10);
 
     /** The pause after a survey is at least so many times as long as its statements, which keeps them below 4 % of a core. */
-    private static final int PAUSE_FACTOR = 25;
+    static final int PAUSE_FACTOR = 25;
 
-    private static final Duration PAUSE_MAX = Duration.ofMinutes(2);
+    static final Duration PAUSE_MAX = Duration.ofMinutes(2);
 
     /** Limits the cardinality of the metrics. */
     private static final int SERIES_MAX = 200;
@@ -110,6 +111,7 @@ public final class ConsumerMonitor {
                 : Duration.ofNanos(beganNanos - lastSurveyNanos).toMillis();
         private final List<Assessment.Result> found = new ArrayList<>();
         private final Map<String, String> unreadDatabases = new TreeMap<>();
+        private final Set<UUID> unreadTopics = new HashSet<>();
         private long storeNanos;
 
         Round(MetadataImage image) {
@@ -141,6 +143,7 @@ public final class ConsumerMonitor {
                 addLoss(each, losses);
             }
             unreadDatabases.putAll(findings.unreadDatabases());
+            unreadTopics.addAll(findings.unreadTopics());
             storeNanos += findings.storeNanos();
             return ConsumerLosses.report(metadata, losses)
                     .thenCompose(reported -> save(changed, List.copyOf(removed.keySet())))
@@ -178,6 +181,7 @@ public final class ConsumerMonitor {
                     image.topics(),
                     found,
                     unreadDatabases.keySet(),
+                    unreadTopics,
                     survey.settings().get().consumerStallTimeoutMs(),
                     clock.wallMillis());
             lastSurveyNanos = beganNanos;

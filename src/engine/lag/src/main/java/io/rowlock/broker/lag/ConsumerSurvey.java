@@ -57,13 +57,28 @@ public record ConsumerSurvey(
      *
      * @param previous the stored statuses
      * @param unreadDatabases why each has not responded. Its consumers keep their previous statuses
+     * @param unreadTopics those whose consumers have too many offsets, and are missing
      * @param storeNanos how long the cluster's database has taken
      */
     record Findings(
             Map<ConsumerId, ConsumerStatus> previous,
             List<Assessment.Result> consumers,
             Map<String, String> unreadDatabases,
-            long storeNanos) {}
+            Set<UUID> unreadTopics,
+            long storeNanos) {
+        /** Drops what grows with the number of partitions. */
+        Findings withSumsOnly() {
+            return new Findings(
+                    Map.of(),
+                    consumers.stream()
+                            .map(each -> new Assessment.Result(
+                                    each.status().withoutPartitions(), List.of(), each.temporary(), List.of()))
+                            .toList(),
+                    unreadDatabases,
+                    unreadTopics,
+                    storeNanos);
+        }
+    }
 
     /** @param elapsedMillis since the stored statuses were found, or 0 */
     CompletionStage<Findings> run(List<TopicInfo> topics, long elapsedMillis) {
@@ -166,11 +181,12 @@ public record ConsumerSurvey(
         private Findings assess(ProgressReader.Reading reading, Map<PartitionId, PartitionInspection> after) {
             List<Assessment.Result> results = new ArrayList<>();
             previous.values().stream()
+                    .filter(each -> !reading.unreadTopics().contains(each.id().topicId()))
                     .filter(each ->
                             reading.unreadDatabases().containsKey(each.id().database()))
                     .filter(each ->
                             each.id().kind().isSink() || !each.id().database().equals(OutboxSource.CLUSTER))
-                    .forEach(each -> results.add(new Assessment.Result(each, List.of(), false)));
+                    .forEach(each -> results.add(new Assessment.Result(each, List.of(), false, List.of())));
             Set<ConsumerId> theirGroups = results.stream()
                     .map(Assessment.Result::status)
                     .map(each -> new ConsumerId(each.id().topicId(), each.group(), ConsumerKind.GROUP, ""))
@@ -187,7 +203,12 @@ public record ConsumerSurvey(
                                     each, previous.get(each.id()), ofTopic, partitions, deadLetterTopic(each), time)));
                 }
             }
-            return new Findings(previous, results, reading.unreadDatabases(), storeNanos + reading.storeNanos());
+            return new Findings(
+                    previous,
+                    results,
+                    reading.unreadDatabases(),
+                    reading.unreadTopics(),
+                    storeNanos + reading.storeNanos());
         }
 
         private Assessment.Partitions partitionsOf(TopicInfo topic, Map<PartitionId, PartitionInspection> after) {

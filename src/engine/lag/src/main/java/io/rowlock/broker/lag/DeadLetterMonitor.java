@@ -126,6 +126,9 @@ public final class DeadLetterMonitor {
                         (reading, sent) -> {
                             for (int i = 0; i < topics.size(); i++) {
                                 TopicInfo topic = topics.get(i);
+                                if (reading.unreadTopics().contains(topic.id())) {
+                                    continue;
+                                }
                                 count(
                                         topic,
                                         Objects.requireNonNull(byTopic.get(topic)),

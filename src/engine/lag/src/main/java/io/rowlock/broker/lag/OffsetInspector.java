@@ -18,9 +18,11 @@ import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.InspectOffsetsRequest;
 import io.rowlock.protocol.message.InspectOffsetsRequest.InspectedPartition;
 import io.rowlock.protocol.message.InspectOffsetsResponse;
+import io.rowlock.protocol.message.InspectOffsetsResponse.FailingRecord;
 import io.rowlock.protocol.message.InspectOffsetsResponse.OffsetInspection;
 import io.rowlock.protocol.message.InspectOffsetsResponse.PartitionInspection;
 import io.rowlock.protocol.record.RecordBatch;
+import io.rowlock.protocol.record.TimestampType;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -51,10 +53,12 @@ public final class OffsetInspector implements PeerService<InspectOffsetsRequest,
      * No committed record lies between the inspected offset and {@code offset}.
      *
      * @param found whether one is known to be at {@code offset}
+     * @param timestampMillis the largest in its batch
+     * @param ownMillis the record's timestamp if the batch's header has it, and otherwise the largest
      */
-    record NextRecord(long offset, boolean found, long timestampMillis) {
+    record NextRecord(long offset, boolean found, long timestampMillis, long ownMillis) {
         static NextRecord notBefore(long offset) {
-            return new NextRecord(offset, false, -1);
+            return new NextRecord(offset, false, -1, -1);
         }
     }
 
@@ -63,11 +67,13 @@ public final class OffsetInspector implements PeerService<InspectOffsetsRequest,
     private final ReplicaManager partitions;
     private final Executor readers;
     private final Clock clock;
+    private final ReportedFailures failures;
 
     /** The results that needed the disk or the bucket, least recently used first. Guarded by itself. */
     private final Map<Key, NextRecord> cached = new LinkedHashMap<>(16, 0.75f, true);
 
-    public OffsetInspector(ReplicaManager partitions, Executor readers, Clock clock) {
+    OffsetInspector(ReplicaManager partitions, Executor readers, Clock clock, ReportedFailures failures) {
+        this.failures = failures;
         this.partitions = partitions;
         this.readers = readers;
         this.clock = clock;
@@ -77,9 +83,12 @@ public final class OffsetInspector implements PeerService<InspectOffsetsRequest,
     public CompletionStage<InspectOffsetsResponse> handle(InspectOffsetsRequest request) {
         return Stages.supply(readers, () -> {
             long deadline = deadline();
+            Map<PartitionId, List<FailingRecord>> failing = failures.current();
             return new InspectOffsetsResponse()
                     .setPartitions(request.partitions().stream()
                             .flatMap(each -> Stream.ofNullable(inspect(each, deadline)))
+                            .map(each -> each.setFailures(
+                                    failing.getOrDefault(new PartitionId(each.topicId(), each.index()), List.of())))
                             .toList());
         });
     }
@@ -108,6 +117,7 @@ public final class OffsetInspector implements PeerService<InspectOffsetsRequest,
                     .setOffset(offset)
                     .setNextRecord(next.offset())
                     .setTimestampMs(ageStartMillis(partition, log, next))
+                    .setRecordTimestampMs(next.ownMillis())
                     .setSizePercent(next.found() ? sizePercent(partition, log, next.offset()) : 0));
         }
         return new PartitionInspection()
@@ -201,7 +211,14 @@ public final class OffsetInspector implements PeerService<InspectOffsetsRequest,
             while (scanner.next()) {
                 RecordBatch batch = scanner.batch();
                 if (!batch.isControl() && batch.count() > 0 && !isAborted.test(batch) && batch.nextOffset() > offset) {
-                    return new NextRecord(Math.max(offset, batch.baseOffset()), true, batch.maxTimestamp());
+                    boolean isInHeader = offset <= batch.baseOffset()
+                            && batch.timestampType() == TimestampType.CREATE_TIME
+                            && batch.deleteHorizon() < 0;
+                    return new NextRecord(
+                            Math.max(offset, batch.baseOffset()),
+                            true,
+                            batch.maxTimestamp(),
+                            isInHeader ? batch.baseTimestamp() : batch.maxTimestamp());
                 }
                 offset = Math.max(offset, batch.nextOffset());
             }

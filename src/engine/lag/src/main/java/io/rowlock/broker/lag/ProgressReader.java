@@ -5,6 +5,7 @@ import io.rowlock.broker.consumer.ConsumerId;
 import io.rowlock.broker.consumer.ConsumerKind;
 import io.rowlock.broker.consumer.ConsumerProgress;
 import io.rowlock.broker.consumer.ConsumerStore;
+import io.rowlock.broker.consumer.TooManyOffsetsException;
 import io.rowlock.broker.outbox.source.DatabaseConsumers;
 import io.rowlock.ports.Clock;
 import io.rowlock.ports.Scheduler;
@@ -19,22 +20,27 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Reads the committed progress of topics' consumers from all databases. Thread-safe and non-blocking. */
 public final class ProgressReader {
 
     private static final System.Logger LOG = System.getLogger(ProgressReader.class.getName());
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
+
+    private static final Duration OVERSIZED_PAUSE = Duration.ofMinutes(1);
 
     /** One read covers topics with about so many partitions, so that no statement delays offset commits for long. */
     private static final int PARTITIONS_MAX = 1_000;
@@ -43,9 +49,28 @@ public final class ProgressReader {
      * The consumers of some topics.
      *
      * @param unreadDatabases why each has not responded. Its consumers are missing
+     * @param unreadTopics those whose consumers have too many offsets, and are missing
      * @param storeNanos how long the groups have taken
      */
-    record Reading(List<ConsumerProgress> consumers, Map<String, String> unreadDatabases, long storeNanos) {
+    record Reading(
+            List<ConsumerProgress> consumers,
+            Map<String, String> unreadDatabases,
+            Set<UUID> unreadTopics,
+            long storeNanos) {
+        static Reading without(List<TopicInfo> oversized) {
+            return new Reading(List.of(), Map.of(), idsOf(oversized), 0);
+        }
+
+        Reading plus(Reading other) {
+            Map<String, String> databases = new TreeMap<>(unreadDatabases);
+            databases.putAll(other.unreadDatabases);
+            return new Reading(
+                    Stream.concat(consumers.stream(), other.consumers.stream()).toList(),
+                    databases,
+                    Stream.concat(unreadTopics.stream(), other.unreadTopics.stream())
+                            .collect(Collectors.toSet()),
+                    storeNanos + other.storeNanos);
+        }
 
         List<ConsumerProgress> of(TopicInfo topic) {
             return consumers.stream()
@@ -83,6 +108,9 @@ public final class ProgressReader {
     private final Clock clock;
     private final Scheduler scheduler;
     private final Map<String, Source> sources = new ConcurrentSkipListMap<>();
+
+    /** When each topic was found to have too many offsets. Finding that out reads as many, so it is not repeated at once. */
+    private final Map<UUID, Long> oversizedAtNanos = new ConcurrentHashMap<>();
 
     public ProgressReader(ConsumerStore store, Clock clock, Scheduler scheduler) {
         this.store = store;
@@ -124,8 +152,38 @@ public final class ProgressReader {
         return topics.stream().map(TopicInfo::id).collect(Collectors.toSet());
     }
 
-    /** Fails if the groups cannot be read. */
+    /** Fails if the groups cannot be read. Topics with too many offsets for one query are read in several. */
     CompletionStage<Reading> read(List<TopicInfo> topics) {
+        long now = clock.monotonicNanos();
+        oversizedAtNanos.values().removeIf(at -> now - at > OVERSIZED_PAUSE.toNanos());
+        Map<Boolean, List<TopicInfo>> byOversized =
+                topics.stream().collect(Collectors.partitioningBy(topic -> oversizedAtNanos.containsKey(topic.id())));
+        Reading skipped = Reading.without(byOversized.getOrDefault(true, List.of()));
+        return readOrDivide(byOversized.getOrDefault(false, List.of())).thenApply(skipped::plus);
+    }
+
+    private CompletionStage<Reading> readOrDivide(List<TopicInfo> topics) {
+        return readTogether(topics).exceptionallyCompose(failure -> {
+            if (!hasTooManyOffsets(failure)) {
+                return CompletableFuture.failedFuture(failure);
+            }
+            if (topics.size() == 1) {
+                oversizedAtNanos.put(topics.get(0).id(), clock.monotonicNanos());
+                return CompletableFuture.completedFuture(Reading.without(topics));
+            }
+            int middle = topics.size() / 2;
+            return readOrDivide(topics.subList(0, middle))
+                    .thenCompose(first ->
+                            readOrDivide(topics.subList(middle, topics.size())).thenApply(first::plus));
+        });
+    }
+
+    private static boolean hasTooManyOffsets(Throwable failure) {
+        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+                .anyMatch(TooManyOffsetsException.class::isInstance);
+    }
+
+    private CompletionStage<Reading> readTogether(List<TopicInfo> topics) {
         Map<String, String> unread = new ConcurrentSkipListMap<>();
         long began = clock.monotonicNanos();
         return store.progress(idsOf(topics)).thenCompose(groups -> {
@@ -134,6 +192,7 @@ public final class ProgressReader {
                     .thenApply(found -> new Reading(
                             merge(groups, found.stream().flatMap(List::stream).toList()),
                             new TreeMap<>(unread),
+                            Set.of(),
                             storeNanos));
         });
     }
@@ -152,7 +211,9 @@ public final class ProgressReader {
         };
         return Stages.limit(
                         source.progress(topics), scheduler, TIMEOUT, () -> failed.apply("it has not responded in time"))
-                .exceptionally(failure -> failed.apply(OutageLogger.reason(failure)));
+                .exceptionallyCompose(failure -> hasTooManyOffsets(failure)
+                        ? CompletableFuture.failedFuture(failure)
+                        : CompletableFuture.completedFuture(failed.apply(OutageLogger.reason(failure))));
     }
 
     /**

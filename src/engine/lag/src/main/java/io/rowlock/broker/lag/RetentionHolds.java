@@ -174,7 +174,13 @@ public final class RetentionHolds {
         private void apply(List<TopicInfo> topics, ProgressReader.Reading reading) {
             if (reading.unreadDatabases().isEmpty()) {
                 long deadline = inspector.deadline();
-                topics.forEach(topic -> RetentionHolds.this.apply(topic, reading.of(topic), deadline));
+                for (TopicInfo topic : topics) {
+                    if (reading.unreadTopics().contains(topic.id())) {
+                        holdEverything(List.of(topic));
+                    } else {
+                        RetentionHolds.this.apply(topic, reading.of(topic), deadline);
+                    }
+                }
                 return;
             }
             holdEverything(topics);

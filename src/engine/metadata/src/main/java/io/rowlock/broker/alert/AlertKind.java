@@ -79,6 +79,8 @@ public enum AlertKind {
     CONSUMER_BEYOND_END(
             Severity.WARNING,
             "Stop it, and reset its offsets, or it skips records. See docs/manage/consumers.md#problems."),
+    TOO_MANY_OFFSETS(
+            Severity.WARNING, "Delete the groups that you no longer use, with rowlock group delete or delete-offsets."),
     UNKNOWN_RETENTION_CONSUMER(
             Severity.WARNING,
             "Start that consumer, or correct retention.consumers. rowlock topic describe lists the names."),

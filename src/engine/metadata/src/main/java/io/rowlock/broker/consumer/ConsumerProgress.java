@@ -39,7 +39,7 @@ public record ConsumerProgress(
         this(id, group, offsets, active, committedAtMillis, completed, waiting, deadLetterTopic, false);
     }
 
-    /** Limits the heap that one read of a database needs. A read with more offsets fails. */
+    /** Limits the heap that one read of a database needs. A read with more offsets fails with a {@link TooManyOffsetsException}. */
     public static final int OFFSETS_MAX = 300_000;
 
     /**

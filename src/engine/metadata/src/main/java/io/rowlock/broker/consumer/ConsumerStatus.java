@@ -1,6 +1,7 @@
 package io.rowlock.broker.consumer;
 
 import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * A consumer as the last survey has found it. The next survey needs nothing else, so any node can run it. Times are by the wall
@@ -83,5 +84,12 @@ public record ConsumerStatus(
             return Math.max(0, nowMillis - lag.sinceMillis());
         }
         return lag.records() == 0 ? 0 : -1;
+    }
+
+    /** Keeps only the marks that count for {@link #lostRecords}. */
+    public ConsumerStatus withoutPartitions() {
+        Map<Integer, Mark> lost = new TreeMap<>(marks);
+        lost.values().removeIf(mark -> !mark.lost());
+        return new ConsumerStatus(id, group, named, deadLetterTopic, activity, lag, lost);
     }
 }

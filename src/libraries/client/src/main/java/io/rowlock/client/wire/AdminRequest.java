@@ -25,6 +25,9 @@ import io.rowlock.protocol.message.CreateTopicsRequest.CreatableTopicConfig;
 import io.rowlock.protocol.message.CreateTopicsResponse;
 import io.rowlock.protocol.message.DeleteGroupsRequest;
 import io.rowlock.protocol.message.DeleteGroupsResponse;
+import io.rowlock.protocol.message.DeleteShareGroupOffsetsRequest;
+import io.rowlock.protocol.message.DeleteShareGroupOffsetsRequest.DeleteShareGroupOffsetsRequestTopic;
+import io.rowlock.protocol.message.DeleteShareGroupOffsetsResponse;
 import io.rowlock.protocol.message.DeleteTopicsRequest;
 import io.rowlock.protocol.message.DeleteTopicsRequest.DeleteTopicState;
 import io.rowlock.protocol.message.DeleteTopicsResponse;
@@ -44,6 +47,10 @@ import io.rowlock.protocol.message.ListGroupsRequest;
 import io.rowlock.protocol.message.ListGroupsResponse;
 import io.rowlock.protocol.message.OffsetCommitRequest;
 import io.rowlock.protocol.message.OffsetCommitResponse;
+import io.rowlock.protocol.message.OffsetDeleteRequest;
+import io.rowlock.protocol.message.OffsetDeleteRequest.OffsetDeleteRequestPartition;
+import io.rowlock.protocol.message.OffsetDeleteRequest.OffsetDeleteRequestTopic;
+import io.rowlock.protocol.message.OffsetDeleteResponse;
 import io.rowlock.protocol.message.OffsetFetchRequest;
 import io.rowlock.protocol.message.OffsetFetchRequest.OffsetFetchRequestGroup;
 import io.rowlock.protocol.message.OffsetFetchResponse;
@@ -196,6 +203,39 @@ public final class AdminRequest<T> {
                 DeleteGroupsResponse.class,
                 (response, errors) -> response.results()
                         .forEach(each -> errors.check("group " + group, each.errorCode(), each.errorMessage())));
+    }
+
+    /** Deletes a group's committed offsets in partitions of one topic. */
+    public static AdminRequest<Void> deleteCommittedOffsets(
+            String group, String topic, Collection<Integer> partitions) {
+        OffsetDeleteRequestTopic wanted = new OffsetDeleteRequestTopic()
+                .setName(topic)
+                .setPartitions(partitions.stream()
+                        .map(index -> new OffsetDeleteRequestPartition().setPartitionIndex(index))
+                        .toList());
+        return change(
+                new OffsetDeleteRequest().setGroupId(group).setTopics(List.of(wanted)),
+                OffsetDeleteResponse.class,
+                (response, errors) -> {
+                    errors.check("group " + group, response.errorCode(), null);
+                    response.topics().stream()
+                            .flatMap(each -> each.partitions().stream())
+                            .forEach(each -> errors.check("group " + group, each.errorCode(), null));
+                });
+    }
+
+    /** Deletes the start offsets of a share group without members in one topic. */
+    public static AdminRequest<Void> deleteShareOffsets(String group, String topic) {
+        return change(
+                new DeleteShareGroupOffsetsRequest()
+                        .setGroupId(group)
+                        .setTopics(List.of(new DeleteShareGroupOffsetsRequestTopic().setTopicName(topic))),
+                DeleteShareGroupOffsetsResponse.class,
+                (response, errors) -> {
+                    errors.check("group " + group, response.errorCode(), response.errorMessage());
+                    response.responses()
+                            .forEach(each -> errors.check("group " + group, each.errorCode(), each.errorMessage()));
+                });
     }
 
     /** Reads all committed offsets of a group, without waiting for open transactions. */

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Reports what holds an incoming channel back, in its log, health data and metrics. Confined to the client's event loop. */
+/** Reports what holds an incoming channel back, in its log, health data and metrics, and to the cluster. Confined to the client's event loop. */
 final class ChannelMonitor {
 
     private static final System.Logger LOG = System.getLogger(ChannelMonitor.class.getName());
@@ -59,6 +59,7 @@ final class ChannelMonitor {
                 .toList();
         metrics.blocked(blockages);
         meters.blocked(blockages);
+        sources.forEach(ChannelMonitor::reportToCluster);
         String overdue = overdue(sources);
         if (overdue != null && !overdue.equals(lastWarning)) {
             LOG.log(
@@ -76,6 +77,13 @@ final class ChannelMonitor {
                 .filter(Objects::nonNull)
                 .findFirst()
                 .orElse(null));
+    }
+
+    private static void reportToCluster(ChannelSource source) {
+        source.blockages().stream()
+                .filter(Blockage::isLasting)
+                .forEach(each ->
+                        source.consumer().reportFailure(each.partition(), each.offset(), each.since(), each.cause()));
     }
 
     /** Describes a record or a result that has been unacknowledged for too long, or returns null. */

@@ -23,6 +23,7 @@ import io.rowlock.client.internal.metadata.OffsetLookup;
 import io.rowlock.client.internal.network.ConnectionTag;
 import io.rowlock.ports.Scheduler;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -54,6 +55,7 @@ public final class ConsumerLoop {
     private final RetryPolicy retries;
     private final ConsumerMembership membership;
     private final @Nullable GroupOffsets offsets;
+    private final @Nullable FailureReports failures;
     private final ConnectionTag groupTag = new ConnectionTag();
     private final ConnectionTag joinTag = new ConnectionTag();
     private final CompletableFuture<Void> closed = new CompletableFuture<>();
@@ -84,6 +86,7 @@ public final class ConsumerLoop {
         this.fetcher = new Fetcher(config, client, cluster, loop, assignment, responses, this::wake);
         this.retries = new RetryPolicy(client, loop);
         GroupConfig group = config.group();
+        this.failures = group == null ? null : new FailureReports(group.id(), client, cluster, loop.clock());
         AssignmentReconciler reconciler =
                 new AssignmentReconciler(assignment, queue, listener, listenerTimeout(config), loop, this::wake);
         CoordinatorClient coordinator = group == null ? null : CoordinatorClient.ofGroup(group.id(), client, cluster);
@@ -160,6 +163,12 @@ public final class ConsumerLoop {
     /** Thread-safe. */
     public ConsumerAssignment assignment() {
         return assignment;
+    }
+
+    public void reportFailure(TopicPartition partition, long offset, Instant since, String cause) {
+        if (failures != null && !closing) {
+            failures.report(partition, offset, since, cause);
+        }
     }
 
     /** Starts consuming. Called once, on any thread. */
@@ -343,6 +352,9 @@ public final class ConsumerLoop {
         if (closed.complete(null)) {
             cluster.removeListener(metadataChanged);
             fetcher.close();
+            if (failures != null) {
+                failures.close();
+            }
             closeGroupConnections();
             if (delivery != null) {
                 delivery.complete();
