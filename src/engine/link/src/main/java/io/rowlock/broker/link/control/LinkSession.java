@@ -14,6 +14,7 @@ import io.rowlock.protocol.message.DescribeLinksResponse.DescribedLink;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -61,6 +62,7 @@ final class LinkSession {
     private volatile List<LinkFinding> stopped = List.of();
 
     private volatile SourceSync.Copied copied = new SourceSync.Copied(0, -1);
+    private volatile UncopiedPartitions uncopied = UncopiedPartitions.NONE;
     private volatile @Nullable DescribedLink status;
     private volatile boolean closed;
 
@@ -160,12 +162,14 @@ final class LinkSession {
         return Stages.call(() -> switch (definition().mode()) {
                     case FAILED_OVER -> CompletableFuture.completedFuture(List.<LinkFinding>of());
                     case PAUSED ->
-                        sync().sampleEnds()
-                                .thenApply(ends -> lasting.list().stream()
+                        samplePaused()
+                                .thenApply(done -> lasting.list().stream()
                                         .filter(each -> Findings.isAboutPartitionOf(each, topics()))
                                         .toList());
                     case RUNNING, PROMOTED ->
                         inTurn(current -> current.run(null))
+                                .whenComplete((found, failure) ->
+                                        uncopied = failure == null ? UncopiedPartitions.NONE : uncopied)
                                 .thenCompose(found -> lasting.onPass(Stream.concat(found.stream(), stopped.stream())
                                                 .toList())
                                         .thenApply(stored -> found));
@@ -248,7 +252,17 @@ final class LinkSession {
 
     /** The caller ignores a failure, which the passes report. */
     CompletableFuture<?> sample() {
-        return Stages.call(() -> sync().sampleEnds()).toCompletableFuture();
+        return Stages.call(() -> definition().mode() == LinkDefinition.Mode.PAUSED
+                        ? samplePaused()
+                        : sync().sampleEnds().thenAccept(ends -> {}))
+                .toCompletableFuture();
+    }
+
+    private CompletionStage<Void> samplePaused() {
+        SourceSync current = sync();
+        return current.sampleEnds()
+                .thenCompose(ends -> current.sampleUncopied())
+                .thenAccept(found -> uncopied = found);
     }
 
     private DescribedLink describe(Progress progress) {
@@ -258,8 +272,17 @@ final class LinkSession {
         List<LinkFinding> current =
                 new ArrayList<>(link.mode() == LinkDefinition.Mode.FAILED_OVER ? List.of() : findings);
         current.addAll(Findings.ofSkippedRecords(node.image(), name));
+        Map<String, Long> missing =
+                link.mode() == LinkDefinition.Mode.FAILED_OVER ? Map.of() : uncopied.byTopic(node.image());
+        if (link.mode() == LinkDefinition.Mode.PAUSED) {
+            missing.forEach((topic, offsets) -> current.add(Findings.blocking(
+                    Findings.topic(topic),
+                    "the source has new partitions with " + offsets
+                            + " offsets, which count as lag. Resume the link to copy them")));
+        }
         DescribedLink described =
                 new LinkStatus(link, progress, lags, node.clock().wallMillis()).describe(topics, current, copied);
+        missing.values().forEach(offsets -> described.setLagRecords(described.lagRecords() + offsets));
         if (link.mode() != LinkDefinition.Mode.PAUSED) {
             unpausedAtNanos = node.clock().monotonicNanos();
         }

@@ -92,6 +92,13 @@ final class SourceSync {
                 .thenCompose(response -> readEnds(new SourceTopics(response), topics));
     }
 
+    /** Finds what a paused link has not begun to copy. It may run beside a pass. */
+    CompletionStage<UncopiedPartitions> sampleUncopied() {
+        return client.source()
+                .metadata(null)
+                .thenCompose(response -> UncopiedPartitions.read(client, new SourceTopics(response), node.image()));
+    }
+
     private CompletionStage<SourceEnds> readEnds(SourceTopics source, List<LocalTopic> topics) {
         return SourceEnds.read(client.source(), source, topics, node.clock().wallMillis())
                 .thenApply(ends -> {
