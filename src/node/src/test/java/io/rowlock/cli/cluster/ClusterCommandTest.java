@@ -101,12 +101,13 @@ class ClusterCommandTest {
             CommandRun first = command().start(raise);
             Wait.await("the progress note").until(() -> first.err().contains("4 partitions and"));
             assertThat(first.interrupt().err()).contains("Started moves continue");
-            assertThat(describe().json().getInt("throttle")).isEqualTo(1);
+            assertThat(describe().json().isNull("throttle")).isTrue();
             traffic.awaitMore(50);
+            assertThat(command().run("topic describe --json " + topic).column("partitions", "isr"))
+                    .as("the balancer's rate holds the copies back")
+                    .anyMatch(isr -> !isr.matches("\\[\\d,\\d,\\d]"));
 
-            command()
-                    .run(
-                            "cluster config --delete-config balancer.throttled.rate --delete-config reassignment.throttled.rate");
+            command().run("cluster config --delete-config balancer.throttled.rate");
             command().run(raise);
             assertThat(command().run("topic describe --json " + topic).column("partitions", "isr"))
                     .allMatch(isr -> isr.matches("\\[\\d,\\d,\\d]"));
@@ -128,7 +129,7 @@ class ClusterCommandTest {
     }
 
     @Test
-    void aDeletionEndsAChangeOfTheReplicationFactorAndItsThrottle() throws IOException {
+    void aDeletionEndsAChangeOfTheReplicationFactor() throws IOException {
         String topic = cluster.create(4, List.of(1), Map.of()).name();
         try (Traffic traffic = new Traffic(bootstrap(), topic)) {
             traffic.awaitMore(400);

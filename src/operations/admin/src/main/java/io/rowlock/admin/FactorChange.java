@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Changes a topic's replication factor by reassignments. All state is in the cluster, and all moves start at once, so they complete
- * without the caller. Only the throttle then stays, until a later {@link #advance}. Not thread-safe.
+ * without the caller. The nodes copy the new replicas at the balancer's rate. Not thread-safe.
  */
 public final class FactorChange {
 
@@ -23,8 +23,6 @@ public final class FactorChange {
 
     /** Kafka's code for a value that nobody has set. */
     private static final byte DEFAULT_SOURCE = 5;
-
-    private static final String BALANCER_RATE = "balancer.throttled.rate";
 
     /**
      * The moves that have not completed.
@@ -74,41 +72,16 @@ public final class FactorChange {
         return remainder(session.retrying(() -> plan(settings)));
     }
 
-    /**
-     * Starts the missing moves. Unless reassignments have a throttle, they get the balancer's rate, until a call finds no move left.
-     */
+    /** Starts the missing moves. */
     public Remainder advance() {
         Plan plan = session.retrying(() -> plan(Map.of()));
-        Reassignments reassignments = new Reassignments(session);
-        if (plan.moves().isEmpty()) {
-            removeThrottle(plan.state());
-        } else if (plan.state().throttle() == Long.MAX_VALUE
-                && plan.moves().stream().anyMatch(move -> !move.added().isEmpty())) {
-            reassignments.throttle(balancerRate(plan.state()));
-        }
-        reassignments.start(plan.unstarted(), true);
+        new Reassignments(session).start(plan.unstarted(), true);
         return remainder(plan);
-    }
-
-    /** A throttle with another rate than the balancer's is an operator's, and stays. */
-    private void removeThrottle(ClusterState state) {
-        if (state.throttle() != Long.MAX_VALUE && state.throttle() == balancerRate(state)) {
-            new Reassignments(session).throttle(Long.MAX_VALUE);
-        }
-    }
-
-    /** Releases before the balancer lack the setting. */
-    private long balancerRate(ClusterState state) {
-        if (state.live().isEmpty()) {
-            throw new CommandException(CommandException.Reason.UNAVAILABLE, "No node is up.", null);
-        }
-        String rate = Configs.ofNode(session, state.live().get(0)).values().get(BALANCER_RATE);
-        return rate == null ? Long.MAX_VALUE : Long.parseLong(rate);
     }
 
     private Plan plan(Map<String, String> settings) {
         ClusterState state = ClusterState.read(session);
-        List<Topics.Partition> partitions = partitions(state);
+        List<Topics.Partition> partitions = partitions();
         Map<TopicPartition, Move<TopicPartition>> later = new Reassignments(session).list();
         Map<Topics.Partition, List<Integer>> current = new LinkedHashMap<>();
         List<Move<TopicPartition>> moves = new ArrayList<>();
@@ -136,8 +109,7 @@ public final class FactorChange {
         return new Plan(state, moves, unstarted);
     }
 
-    /** A deletion has ended the moves, so their throttle is removed. */
-    private List<Topics.Partition> partitions(ClusterState state) {
+    private List<Topics.Partition> partitions() {
         if (topicId == null) {
             List<Topics.Partition> first = Topics.of(session, topic);
             first.forEach(partition -> topicId = partition.topicId());
@@ -145,7 +117,6 @@ public final class FactorChange {
         }
         List<Topics.Partition> partitions = Topics.flatten(Topics.existing(session, List.of(topic)));
         if (partitions.stream().noneMatch(partition -> partition.topicId().equals(topicId))) {
-            removeThrottle(state);
             throw CommandException.failed("The topic " + topic + " was deleted during the change."
                     + (partitions.isEmpty() ? "" : " The new topic of that name keeps its replicas."));
         }

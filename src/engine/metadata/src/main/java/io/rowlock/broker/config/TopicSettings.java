@@ -140,9 +140,16 @@ public final class TopicSettings {
      * @throws InvalidSettingException as {@link #resolve}
      */
     public static List<SettingValue> describe(Map<String, String> own, BrokerSettings broker) {
+        return describeAll(own, broker).stream()
+                .filter(each -> own.containsKey(each.setting().name())
+                        || !TopicConfigs.isRowlocks(each.setting().name()))
+                .toList();
+    }
+
+    /** Like {@link #describe}, but includes Rowlock's own settings that are not set. */
+    public static List<SettingValue> describeAll(Map<String, String> own, BrokerSettings broker) {
         Map<String, String> accepted = accepted(own);
         return TopicConfigs.all().stream()
-                .filter(setting -> accepted.containsKey(setting.name()) || !TopicConfigs.isRowlocks(setting.name()))
                 .map(setting -> describe(setting, accepted, broker))
                 .toList();
     }

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 /**
  * Limits the replication rate of throttled replicas on this node, on either the leader or the follower side (KIP-73).
  * {@link ReassignmentConfigs#THROTTLED_RATE} is a second limit, for the replicas that reassignments add. While it is not set, the
- * balancer's rate limits the balancer's moves.
+ * balancer's rate limits the balancer's moves, and those that raise a replication factor without any throttle.
  * Replicas in the ISR are neither throttled nor counted. Thread-safe, never blocks.
  */
 public final class ReplicationThrottle {
@@ -94,7 +94,15 @@ public final class ReplicationThrottle {
             return Long.MAX_VALUE;
         }
         long rate = ReassignmentConfigs.throttledRate(now.brokerOverrides().allNodes());
-        return rate == Long.MAX_VALUE && BalancerState.in(now).owns(partition, info) ? balancerRate.getAsLong() : rate;
+        if (rate != Long.MAX_VALUE) {
+            return rate;
+        }
+        boolean raisesFactor =
+                info.targetReplicas().size() > info.originalReplicas().size();
+        return BalancerState.in(now).owns(partition, info)
+                        || (raisesFactor && bytesPerSecond.getAsLong() == Long.MAX_VALUE)
+                ? balancerRate.getAsLong()
+                : Long.MAX_VALUE;
     }
 
     private boolean isThrottled(PartitionId partition, int follower) {

@@ -15,7 +15,6 @@ import java.util.Optional;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.config.ConfigResource;
 
 /**
  * The work that a node repeats beside a measured load, on a partition with 1 GB of old records. Processes that would have their own
@@ -65,7 +64,7 @@ enum Background {
             SideBySide.sleep(20_000);
         }
     },
-    /** Node 1, which has the measured load, copies the partition from node 2 without a throttle, and deletes it again. */
+    /** Node 1, which has the measured load, copies the partition from node 2 at the balancer's rate, and deletes it again. */
     NEW_REPLICA("a new replica's copy", Map.of("balancer.enable", "false")) {
         @Override
         int nodes() {
@@ -82,26 +81,6 @@ enum Background {
         void step(BenchTarget target, Admin admin, int number) {
             move(admin, List.of(2, 1));
             move(admin, List.of(2));
-        }
-    },
-
-    /** The same at the rate of the balancer's moves. */
-    THROTTLED_REPLICA("a new replica's copy at 50 MB/s", NEW_REPLICA.brokerSettings()) {
-        @Override
-        int nodes() {
-            return NEW_REPLICA.nodes();
-        }
-
-        @Override
-        void prepare(BenchTarget target) {
-            target.setConfig(
-                    new ConfigResource(ConfigResource.Type.BROKER, ""), "reassignment.throttled.rate", "50000000");
-            NEW_REPLICA.prepare(target);
-        }
-
-        @Override
-        void step(BenchTarget target, Admin admin, int number) {
-            NEW_REPLICA.step(target, admin, number);
         }
     };
 

@@ -34,9 +34,8 @@ public final class FactorMoves {
             }
         } catch (CommandException e) {
             if (e.reason() == CommandException.Reason.INTERRUPTED) {
-                terminal.note(
-                        "Started moves continue. To follow them and remove their throttle, run: rowlock topic alter "
-                                + change.topic() + " --replication-factor " + change.factor());
+                terminal.note("Started moves continue. To follow them, run: rowlock topic alter " + change.topic()
+                        + " --replication-factor " + change.factor());
             }
             throw e;
         }

@@ -115,7 +115,9 @@ public final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsR
         }
         try {
             List<SettingValue> values = ReplicaValues.inEffect(
-                    TopicSettings.describe(topic.configs(), settings.get()),
+                    namesAll(resource)
+                            ? TopicSettings.describeAll(topic.configs(), settings.get())
+                            : TopicSettings.describe(topic.configs(), settings.get()),
                     topic.partitions().get(0).replicationFactor());
             return described(
                     withNamed(values, ReplicaValues.ofTopic(topic, settings.get()), resource),
@@ -196,7 +198,12 @@ public final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsR
 
     private static boolean isRequested(String name, DescribeConfigsResource resource) {
         List<String> keys = resource.configurationKeys();
-        return keys == null || keys.isEmpty() || keys.contains(name);
+        return keys == null || keys.isEmpty() || keys.contains(name) || namesAll(resource);
+    }
+
+    /** With the key {@code *}, Rowlock's tools request the topic settings that Kafka lacks, even if they are not set. */
+    private static boolean namesAll(DescribeConfigsResource resource) {
+        return resource.resourceType() == ResourceTypes.TOPIC && List.of("*").equals(resource.configurationKeys());
     }
 
     private static DescribeConfigsResult described(

@@ -23,7 +23,7 @@ public final class BalancerConfigs {
     static final Setting THROTTLED_RATE = Setting.named("balancer.throttled.rate", LONG, "50000000")
             .validatedBy(atLeast(1))
             .documented(
-                    "The maximum rate at which a node sends or fetches records for the balancer's moves, in bytes per second.");
+                    "The maximum rate at which a node sends or fetches records for the balancer's moves and for a higher replication factor, in bytes per second.");
     static final Setting MAX_MOVES = Setting.named("balancer.max.moves", INT, "20")
             .validatedBy(between(1, 200))
             .documented("The number of partitions that the balancer copies at once, from 1 to 200.");
