@@ -35,6 +35,11 @@
       <groupId>jakarta.json</groupId>
       <artifactId>jakarta.json-api</artifactId>
     </dependency>
+    <!-- For produce. Only its streaming parser is used, which needs no reflection. -->
+    <dependency>
+      <groupId>com.fasterxml.jackson.dataformat</groupId>
+      <artifactId>jackson-dataformat-csv</artifactId>
+    </dependency>
     <!-- The files of apply and export. Only its parser and emitter are used, which need no reflection. -->
     <dependency>
       <groupId>org.yaml</groupId>

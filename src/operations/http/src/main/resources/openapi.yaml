@@ -174,6 +174,11 @@ paths:
       summary: Delete a topic and its records
       responses:
         '204': {description: The topic is deleted.}
+        '202':
+          description: The topic accepts no records, and is deleted once its last records are in the bucket.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/PendingDeletion'}
         default: {$ref: '#/components/responses/Problem'}
   /topics/{topic}/partitions:
     parameters:
@@ -219,8 +224,8 @@ paths:
       tags: [Topics]
       summary: Change the replication factor
       description: |
-        Starts the reassignments, which complete by themselves. Repeat the request until no partition is left: the last
-        one removes the throttle. Needs Describe, DescribeConfigs, Alter and AlterConfigs on the cluster.
+        Starts the reassignments, which complete by themselves. Repeat the request to follow them.
+        Needs Describe, DescribeConfigs and Alter on the cluster.
       requestBody:
         required: true
         content:
@@ -250,6 +255,23 @@ paths:
             schema: {$ref: '#/components/schemas/Purge'}
       responses:
         '204': {description: The records are deleted.}
+        default: {$ref: '#/components/responses/Problem'}
+  /topics/{topic}/blockers:
+    parameters:
+    - {$ref: '#/components/parameters/topic'}
+    get:
+      operationId: listTopicBlockers
+      tags: [Topics]
+      summary: List the failing records and open transactions that a topic's consumers wait for
+      parameters:
+      - {$ref: '#/components/parameters/skip'}
+      - {$ref: '#/components/parameters/limit'}
+      responses:
+        '200':
+          description: A page, by consumer and partition.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/BlockerPage'}
         default: {$ref: '#/components/responses/Problem'}
   /topics/{topic}/consumers:
     parameters:
@@ -322,6 +344,23 @@ paths:
             schema: {$ref: '#/components/schemas/NewRestore'}
       responses:
         '204': {description: The restore has started.}
+        default: {$ref: '#/components/responses/Problem'}
+  /deleted-topics/preview:
+    post:
+      operationId: previewTopicRestore
+      tags: [Deleted topics]
+      summary: Check a restore, and change nothing
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/NewRestore'}
+      responses:
+        '200':
+          description: What the restore brings back.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/RestorePreview'}
         default: {$ref: '#/components/responses/Problem'}
   /topic-restores/{topic}:
     parameters:
@@ -572,7 +611,7 @@ paths:
           enum: [classic, consumer, share, streams]
       - name: topic
         in: query
-        description: Only groups with an offset or an assignment in this topic. The lag then covers only this topic. Groups that the node cannot describe within 3 seconds stay in the list, with null topics.
+        description: Only groups with an offset in this topic, or members that subscribe to it. The lag then covers only this topic.
         schema: {type: string, maxLength: 1000}
       - {$ref: '#/components/parameters/timeLag'}
       - name: sort
@@ -653,6 +692,35 @@ paths:
           content:
             application/json:
               schema: {$ref: '#/components/schemas/GroupOffsetPage'}
+        default: {$ref: '#/components/responses/Problem'}
+  /groups/{group}/offsets/{topic}:
+    parameters:
+    - {$ref: '#/components/parameters/group'}
+    - {$ref: '#/components/parameters/topic'}
+    delete:
+      operationId: deleteGroupOffsets
+      tags: [Groups]
+      summary: Delete a group's offsets of one topic
+      description: Needs Delete on the group, and Read on the topic. No member may subscribe to the topic.
+      responses:
+        '204': {description: The offsets are deleted.}
+        default: {$ref: '#/components/responses/Problem'}
+  /groups/{group}/blockers:
+    parameters:
+    - {$ref: '#/components/parameters/group'}
+    get:
+      operationId: listGroupBlockers
+      tags: [Groups]
+      summary: List the failing records and open transactions that a group waits for
+      parameters:
+      - {$ref: '#/components/parameters/skip'}
+      - {$ref: '#/components/parameters/limit'}
+      responses:
+        '200':
+          description: A page, by topic and partition.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/BlockerPage'}
         default: {$ref: '#/components/responses/Problem'}
   /groups/{group}/reset-offsets:
     parameters:
@@ -785,12 +853,36 @@ paths:
       parameters:
       - {$ref: '#/components/parameters/skip'}
       - {$ref: '#/components/parameters/limit'}
+      - name: filter
+        in: query
+        description: Only rows with this text in the topic, the reason or the message, in any case, or exactly in the key. The key needs Read on the topic.
+        schema: {type: string, maxLength: 1000}
       responses:
         '200':
           description: A page, by id.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/ParkedRowPage'}
+        default: {$ref: '#/components/responses/Problem'}
+  /outboxes/{outbox}/parked/retry:
+    parameters:
+    - {$ref: '#/components/parameters/outbox'}
+    post:
+      operationId: retryParkedRows
+      tags: [Outboxes]
+      summary: Return all parked rows to the outbox
+      description: Needs Alter on the cluster, and retries up to 10,000 rows of the topics that the user may write.
+      parameters:
+      - name: filter
+        in: query
+        description: Only rows with this text in the topic, the reason or the message, in any case, or exactly in the key. The key needs Read on the topic.
+        schema: {type: string, maxLength: 1000}
+      responses:
+        '200':
+          description: The rows wait for the relay.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/RetriedRows'}
         default: {$ref: '#/components/responses/Problem'}
   /outboxes/{outbox}/parked/{row}/retry:
     parameters:
@@ -823,7 +915,7 @@ paths:
       operationId: listScheduledRecords
       tags: [Outboxes]
       summary: List the scheduled records that are pending
-      description: Needs Describe on the cluster, and lists the topics that the user may describe. Without an id, it covers the 10,000 records that are due first.
+      description: Needs Describe on the cluster, and lists the topics that the user may describe. Without an id, it covers the 100,000 records that are due first.
       parameters:
       - {$ref: '#/components/parameters/skip'}
       - {$ref: '#/components/parameters/limit'}
@@ -1190,6 +1282,10 @@ paths:
         in: query
         description: Only the ACLs of exactly this principal.
         schema: {type: string, maxLength: 1000}
+      - name: user
+        in: query
+        description: Only the ACLs that apply to the user with this name, including those of `User:*`.
+        schema: {type: string, maxLength: 1000}
       - name: resourceType
         in: query
         description: Only the ACLs for this type.
@@ -1247,6 +1343,7 @@ paths:
       - {$ref: '#/components/parameters/from'}
       - {$ref: '#/components/parameters/cursor'}
       - {$ref: '#/components/parameters/isolation'}
+      - {$ref: '#/components/parameters/until'}
       - {$ref: '#/components/parameters/direction'}
       - name: limit
         in: query
@@ -1401,7 +1498,7 @@ paths:
       summary: Search records, with server-sent events
       description: |
         Scans from `from`, by default `earliest`, to the current end offsets, for at most 60 seconds.
-        With `direction=backward`, the newest matches come first. It needs `q`, `where`, or both.
+        The oldest matches come first, or with `direction=backward` the newest. It needs `q`, `where`, or both.
         It also searches the JSON of keys and values that have a schema. Close the connection to cancel the search.
 
         | event | data |
@@ -1420,6 +1517,7 @@ paths:
       - {$ref: '#/components/parameters/regex'}
       - {$ref: '#/components/parameters/caseSensitive'}
       - {$ref: '#/components/parameters/where'}
+      - {$ref: '#/components/parameters/until'}
       - {$ref: '#/components/parameters/direction'}
       - name: limit
         in: query
@@ -1590,13 +1688,18 @@ components:
     timeLag:
       name: timeLag
       in: query
-      description: Whether to find `lagMs`, which reads a record of each partition with lag.
+      description: Whether to include `lagMs`.
       schema: {type: boolean, default: false}
     topic:
       name: topic
       in: path
       required: true
       schema: {type: string, minLength: 1, maxLength: 1000}
+    until:
+      name: until
+      in: query
+      description: The end in each partition, which is not included. Default is `latest`.
+      schema: {$ref: '#/components/schemas/Position'}
     user:
       name: user
       in: path
@@ -1605,7 +1708,7 @@ components:
     where:
       name: where
       in: query
-      description: A condition on a field of the value's JSON, such as `customer.country=DE`. The operators are `=`, `!=`, `<`, `<=`, `>`, `>=`, and `~` for a part of a text in any case.
+      description: A condition on a field of the value's JSON, such as `customer.country=DE`. The operators are `=`, `!=`, `<`, `<=`, `>`, `>=`, and `~` for a part of a text in any case. `&&` and `||` join conditions.
       schema: {type: string, maxLength: 1000}
   schemas:
     Acl:
@@ -1636,6 +1739,7 @@ components:
           type: array
           items: {$ref: '#/components/schemas/Acl'}
         total: {type: integer}
+        warning: {description: Says what the list or its items lack. Absent if they are complete., type: string}
     Acls:
       type: object
       required: [acls]
@@ -1654,7 +1758,7 @@ components:
           enum: [critical, warning]
         kind:
           type: string
-          enum: [node-down, node-unreachable, lease-lost, roll-call, commits-failing, requests-failing, task-failing, conflicting-settings, disk-full, disk-filling, slow-disk, node-demoted, node-restarting, super-users-only, ineffective-acl, offline-partitions, offline-replicas, under-min-isr, under-replicated-partitions, long-transaction, too-many-producers, compaction-failing, damaged-replica, unrepairable-records, scrub-overdue, deletion-delayed, consumer-stalled, consumer-near-retention, consumer-overtaken, consumer-beyond-end, unknown-retention-consumer, dead-letters-failing, unhandled-dead-letters, database-login-failing, certificate-expiring, certificate-expired, connection-limit, sql-rights, database-paused, outbox-failing, outbox-delayed, outbox-parked, sink-problem, sink-parked, inbox-full, inbox-stalled, inbox-keys-held, inbox-keys-waiting, link-problems, link-delayed, backup-problem, bucket-failing, topic-restore-failing, topic-awaits-restore, partition-downloading, dropping-records, data-loss, hidden-problems]
+          enum: [node-down, node-unreachable, lease-lost, roll-call, commits-failing, requests-failing, task-failing, conflicting-settings, disk-full, disk-filling, slow-disk, node-demoted, node-restarting, super-users-only, ineffective-acl, offline-partitions, offline-replicas, under-min-isr, under-replicated-partitions, long-transaction, too-many-producers, compaction-failing, damaged-replica, unrepairable-records, scrub-overdue, deletion-delayed, consumer-stalled, consumer-near-retention, consumer-overtaken, consumer-beyond-end, too-many-offsets, unknown-retention-consumer, dead-letters-failing, unhandled-dead-letters, database-login-failing, certificate-expiring, certificate-expired, connection-limit, sql-rights, database-paused, outbox-failing, outbox-delayed, outbox-parked, sink-problem, sink-parked, inbox-full, inbox-stalled, inbox-keys-held, inbox-keys-waiting, link-problems, link-delayed, backup-problem, bucket-failing, topic-restore-failing, topic-awaits-restore, partition-downloading, dropping-records, data-loss, hidden-problems]
         message: {type: string}
         remedy: {description: What to do., type: string}
         node:
@@ -1739,6 +1843,35 @@ components:
           type: [string, 'null']
         partition:
           type: [integer, 'null']
+    Blocker:
+      type: object
+      required: [consumer, topic, partition, offset, kind, sinceMs, exception, transactionalId]
+      properties:
+        consumer: {description: 'The name of the group, the inbox or the table.', type: string}
+        topic: {type: string}
+        partition: {type: integer}
+        offset: {$ref: '#/components/schemas/Int64'}
+        kind:
+          type: string
+          enum: [failure, transaction]
+        sinceMs:
+          description: The time of the first failure, or the start of the transaction.
+          type: [integer, 'null']
+        exception:
+          description: Of a failure. Needs Read on the topic.
+          type: [string, 'null']
+        transactionalId:
+          description: Of a transaction. Null if the user may not describe it, or if no coordinator knows it.
+          type: [string, 'null']
+    BlockerPage:
+      type: object
+      required: [items, total]
+      properties:
+        items:
+          type: array
+          items: {$ref: '#/components/schemas/Blocker'}
+        total: {type: integer}
+        warning: {description: Says what the list or its items lack. Absent if they are complete., type: string}
     Bytes:
       description: |
         A key or a value, or null. It has text if the bytes are valid UTF-8 without control characters, apart from tabs and
@@ -1784,6 +1917,7 @@ components:
           type: array
           items: {$ref: '#/components/schemas/ClientMetric'}
         total: {type: integer}
+        warning: {description: Says what the list or its items lack. Absent if they are complete., type: string}
     ClientPage:
       type: object
       required: [items, total, unreachableNodes]
@@ -1796,6 +1930,7 @@ components:
           description: Nodes whose items are missing.
           type: array
           items: {type: integer}
+        warning: {description: Says what the list or its items lack. Absent if they are complete., type: string}
     Cluster:
       type: object
       required: [clusterId, nodeId, topics, partitions, underReplicatedPartitions, offlinePartitions, nodes, backup, attention]
@@ -1852,6 +1987,7 @@ components:
           type: array
           items: {$ref: '#/components/schemas/Config'}
         total: {type: integer}
+        warning: {description: Says what the list or its items lack. Absent if they are complete., type: string}
     ConfigPreview:
       type: object
       required: [records, bucketRecords, compactedRecords, complete, warning]
@@ -1944,6 +2080,7 @@ components:
           description: Nodes whose items are missing.
           type: array
           items: {type: integer}
+        warning: {description: Says what the list or its items lack. Absent if they are complete., type: string}
     DeadLetter:
       description: The origin of a record that has dead-letter headers, and can be redriven.
       type: object
@@ -1993,6 +2130,7 @@ components:
           type: array
           items: {$ref: '#/components/schemas/DeletedTopic'}
         total: {type: integer}
+        warning: {description: Says what the list or its items lack. Absent if they are complete., type: string}
     Group:
       type: object
       required: [id, type, state, coordinator, members, topics, lag, partitionsBeyondEnd]
@@ -2029,7 +2167,7 @@ components:
           description: The ids of the members that are assigned the partition.
           type: array
           items: {type: string}
-        lagMs: {description: 'The age of the record at the offset, or 0 without lag. Needs timeLag, and Read on the topic.', type: integer}
+        lagMs: {description: 'The age of the oldest record in the lag, or 0 without lag. Needs timeLag, and Read on the topic.', type: integer}
     GroupOffsetPage:
       type: object
       required: [items, total]
@@ -2038,6 +2176,7 @@ components:
           type: array
           items: {$ref: '#/components/schemas/GroupOffset'}
         total: {type: integer}
+        warning: {description: Says what the list or its items lack. Absent if they are complete., type: string}
     GroupPage:
       type: object
       required: [items, total, unreachableNodes]
@@ -2050,6 +2189,7 @@ components:
           description: Nodes whose items are missing.
           type: array
           items: {type: integer}
+        warning: {description: Says what the list or its items lack. Absent if they are complete., type: string}
     GroupType:
       type: string
       enum: [classic, consumer, share, streams]
@@ -2086,6 +2226,7 @@ components:
           type: array
           items: {$ref: '#/components/schemas/InboxKey'}
         total: {type: integer}
+        warning: {description: Says what the list or its items lack. Absent if they are complete., type: string}
     Int64: {description: A 64-bit integer in decimal., type: string, pattern: '^-?[0-9]+$'}
     Link:
       type: object
@@ -2099,7 +2240,7 @@ components:
           description: The addresses of the source cluster.
           type: [string, 'null']
         sourceClusterId: {type: string}
-        lagRecords: {description: The sum over the partitions that are being copied., type: integer}
+        lagRecords: {description: 'The sum over the partitions that are being copied, and those that the source has gained during a pause.', type: integer}
         lagMs: {description: The maximum over the partitions that are being copied., type: integer}
         topics: {type: integer}
         problems: {type: integer}
@@ -2118,6 +2259,7 @@ components:
           type: array
           items: {$ref: '#/components/schemas/Link'}
         total: {type: integer}
+        warning: {description: Says what the list or its items lack. Absent if they are complete., type: string}
     LinkPartition:
       type: object
       required: [topic, partition, copiedEnd, sourceEnd, sourceEndAtMs, lagRecords, lagMs, boundary, problem]
@@ -2143,6 +2285,7 @@ components:
           type: array
           items: {$ref: '#/components/schemas/LinkPartition'}
         total: {type: integer}
+        warning: {description: Says what the list or its items lack. Absent if they are complete., type: string}
     LinkProblem:
       type: object
       required: [subject, message]
@@ -2157,6 +2300,7 @@ components:
           type: array
           items: {$ref: '#/components/schemas/LinkProblem'}
         total: {type: integer}
+        warning: {description: Says what the list or its items lack. Absent if they are complete., type: string}
     LinkSetting:
       type: object
       required: [name, value]
@@ -2185,6 +2329,7 @@ components:
           type: array
           items: {$ref: '#/components/schemas/LinkTopic'}
         total: {type: integer}
+        warning: {description: Says what the list or its items lack. Absent if they are complete., type: string}
     Login:
       type: object
       required: [username, password]
@@ -2211,6 +2356,7 @@ components:
           type: array
           items: {$ref: '#/components/schemas/Member'}
         total: {type: integer}
+        warning: {description: Says what the list or its items lack. Absent if they are complete., type: string}
     MetricLabel:
       type: object
       required: [name, value]
@@ -2235,15 +2381,36 @@ components:
       properties:
         name: {type: string, maxLength: 1000}
         value: {$ref: '#/components/schemas/NewBytes'}
+        valueBase64:
+          description: Instead of value.
+          type: [string, 'null']
+          maxLength: 2147483647
+    NewOffset:
+      type: object
+      required: [topic, partition, offset]
+      properties:
+        topic: {type: string, minLength: 1, maxLength: 1000}
+        partition: {type: integer, minimum: 0}
+        offset:
+          type: [string, integer]
+          minimum: 0
     NewProducer:
       type: object
       properties: {}
     NewRecord:
-      description: An omitted key or value is null.
+      description: An omitted key or value is null. A line of the console's export, or of `rowlock consume --json`, is such a record.
       type: object
       properties:
         key: {$ref: '#/components/schemas/NewBytes'}
         value: {$ref: '#/components/schemas/NewBytes'}
+        keyBase64:
+          description: Instead of key.
+          type: [string, 'null']
+          maxLength: 2147483647
+        valueBase64:
+          description: Instead of value.
+          type: [string, 'null']
+          maxLength: 2147483647
         headers:
           type: array
           items: {$ref: '#/components/schemas/NewHeader'}
@@ -2252,7 +2419,14 @@ components:
           type: [integer, 'null']
           minimum: 0
         timestamp:
-          description: Milliseconds since 1970. Default is now.
+          description: Milliseconds since 1970. Default, and -1, is now.
+          type: [string, integer, 'null']
+          minimum: -1
+        topic:
+          description: The origin of an exported record, like offset. Neither is stored.
+          type: [string, 'null']
+          maxLength: 1000
+        offset:
           type: [string, integer, 'null']
           minimum: 0
     NewRecords:
@@ -2274,6 +2448,10 @@ components:
           type: [string, 'null']
           minLength: 1
           maxLength: 1000
+        keySchemaId:
+          description: Rejects the request unless keySubject's latest schema has this id.
+          type: [integer, 'null']
+          minimum: 1
         keyMessage:
           description: The Protobuf message type of the keys. Default is the schema's first.
           type: [string, 'null']
@@ -2375,12 +2553,13 @@ components:
       pattern: ^-?[0-9]+$
     OffsetChange:
       type: object
-      required: [topic, partition, oldOffset, newOffset]
+      required: [topic, partition, oldOffset, newOffset, skipped]
       properties:
         topic: {type: string}
         partition: {type: integer}
         oldOffset: {$ref: '#/components/schemas/NullableInt64'}
         newOffset: {$ref: '#/components/schemas/Int64'}
+        skipped: {description: 'The offsets that the group no longer reads, or if negative, those that it reads again. Without an old offset, all were unread.', type: integer}
     OffsetChanges:
       type: object
       required: [applied, items]
@@ -2390,15 +2569,21 @@ components:
           type: array
           items: {$ref: '#/components/schemas/OffsetChange'}
     OffsetReset:
-      description: Needs either to or shiftBy.
+      description: Needs one of to, shiftBy and offsets.
       type: object
       properties:
         to: {$ref: '#/components/schemas/Position'}
         shiftBy:
           description: Moves the offsets forwards, or back if negative.
           type: [integer, 'null']
+        offsets:
+          description: Exact offsets, such as those of a preview. Each is limited to its partition's start and end.
+          type: array
+          items: {$ref: '#/components/schemas/NewOffset'}
+          minItems: 1
+          maxItems: 1000
         topic:
-          description: Default is every partition in which the group has an offset.
+          description: Default is all topics in which the group has an offset. A shift then omits the partitions without one.
           type: [string, 'null']
           maxLength: 1000
         partitions:
@@ -2439,6 +2624,7 @@ components:
           type: array
           items: {$ref: '#/components/schemas/OutboxBacklog'}
         total: {type: integer}
+        warning: {description: Says what the list or its items lack. Absent if they are complete., type: string}
     OutboxPage:
       type: object
       required: [items, total, unreachableNodes]
@@ -2451,6 +2637,7 @@ components:
           description: Nodes whose items are missing.
           type: array
           items: {type: integer}
+        warning: {description: Says what the list or its items lack. Absent if they are complete., type: string}
     ParkedRow:
       type: object
       required: [id, topic, partition, role, parkedAtMs, reason, message]
@@ -2473,6 +2660,7 @@ components:
           type: array
           items: {$ref: '#/components/schemas/ParkedRow'}
         total: {type: integer}
+        warning: {description: Says what the list or its items lack. Absent if they are complete., type: string}
     Partition:
       type: object
       required: [partition, leader, replicas, isr, offlineReplicas, startOffset, endOffset, sizeBytes]
@@ -2507,11 +2695,17 @@ components:
           type: array
           items: {$ref: '#/components/schemas/Partition'}
         total: {type: integer}
+        warning: {description: Says what the list or its items lack. Absent if they are complete., type: string}
     Password:
       type: object
       required: [password]
       properties:
         password: {type: string, minLength: 1, maxLength: 1000}
+    PendingDeletion:
+      type: object
+      required: [detail]
+      properties:
+        detail: {description: 'What the deletion waits for, and how to end the wait.', type: string}
     Position:
       description: |
         `earliest`, `latest`, an offset, `-N` for N offsets before the end, an age such as `15m`,
@@ -2660,12 +2854,31 @@ components:
     ResourceType:
       type: string
       enum: [topic, group, cluster, transactional-id, delegation-token, user]
+    RestorePreview:
+      type: object
+      required: [savedAtMs, records, sizeBytes, warnings]
+      properties:
+        savedAtMs: {description: The time of the backup., type: integer}
+        records: {description: End offsets minus start offsets., type: integer}
+        sizeBytes: {type: integer}
+        warnings:
+          description: The last one names the former retention.
+          type: array
+          items: {type: string}
     RetriedKeys:
       type: object
       required: [retried, remaining]
       properties:
         retried: {type: integer}
         remaining: {description: The number of keys above the limit. Repeat the request to retry them., type: integer}
+    RetriedRows:
+      type: object
+      required: [retried, denied, outcomeUnknown, remaining]
+      properties:
+        retried: {type: integer}
+        denied: {description: 'The rows that stay, because the user may not write their topic.', type: integer}
+        outcomeUnknown: {description: 'The rows that stay, because they may be in their topic already. Retry each of them by its id.', type: integer}
+        remaining: {description: The number of rows above the limit. Repeat the request to retry them., type: integer}
     ScheduledRecord:
       type: object
       required: [id, dueMs, topic, partition, role]
@@ -2686,6 +2899,7 @@ components:
           type: array
           items: {$ref: '#/components/schemas/ScheduledRecord'}
         total: {type: integer}
+        warning: {description: Says what the list or its items lack. Absent if they are complete., type: string}
     SearchEnd:
       type: object
       required: [reason, progress, cursor, unavailablePartitions]
@@ -2819,6 +3033,7 @@ components:
           type: array
           items: {$ref: '#/components/schemas/Topic'}
         total: {type: integer}
+        warning: {description: Says what the list or its items lack. Absent if they are complete., type: string}
     TopicPartitions:
       type: object
       required: [topic, partitions]
@@ -2829,9 +3044,10 @@ components:
           items: {type: integer}
     TopicRestore:
       type: object
-      required: [name, failed, copiedBytes, totalBytes, problem]
+      required: [name, id, failed, copiedBytes, totalBytes, problem]
       properties:
         name: {type: string}
+        id: {description: The id that the restored topic gets., type: string}
         failed: {type: boolean}
         copiedBytes: {type: integer}
         totalBytes: {type: integer}
@@ -2846,6 +3062,7 @@ components:
           type: array
           items: {$ref: '#/components/schemas/TopicRestore'}
         total: {type: integer}
+        warning: {description: Says what the list or its items lack. Absent if they are complete., type: string}
     TopicWriter:
       type: object
       required: [kind, clientId, recordsPerSecond]
@@ -2869,6 +3086,7 @@ components:
           description: Nodes whose items are missing.
           type: array
           items: {type: integer}
+        warning: {description: Says what the list or its items lack. Absent if they are complete., type: string}
     Traffic:
       description: The sum over the nodes that responded. A node keeps 15 minutes, in memory.
       type: object
@@ -2916,6 +3134,7 @@ components:
           description: Nodes whose items are missing.
           type: array
           items: {type: integer}
+        warning: {description: Says what the list or its items lack. Absent if they are complete., type: string}
     UnhealthyPartition:
       type: object
       required: [topic, partition, leader, replicas, isr, offlineReplicas]
@@ -2941,6 +3160,7 @@ components:
           type: array
           items: {$ref: '#/components/schemas/UnhealthyPartition'}
         total: {type: integer}
+        warning: {description: Says what the list or its items lack. Absent if they are complete., type: string}
     User:
       type: object
       required: [name, mechanisms]
@@ -2957,3 +3177,4 @@ components:
           type: array
           items: {$ref: '#/components/schemas/User'}
         total: {type: integer}
+        warning: {description: Says what the list or its items lack. Absent if they are complete., type: string}

@@ -94,15 +94,25 @@ public final class Configs {
                         DescribeConfigsResourceResult::name, config -> String.valueOf(config.value())));
     }
 
+    /** Like {@link #describe}, but a topic also has Rowlock's own settings that are not set. Apache Kafka finds none for that request. */
+    public List<DescribeConfigsResourceResult> describeAll() {
+        List<DescribeConfigsResourceResult> all = type == TOPIC ? describe("*") : List.of();
+        return all.isEmpty() ? describe() : all;
+    }
+
     /** Returns a value that the cluster derives, and lists only for a request that names it. It is empty if the cluster has none. */
     String derived(String key) {
-        var request = AdminRequest.describeConfigs(type, name);
-        ((DescribeConfigsRequest) request.message()).resources().get(0).setConfigurationKeys(List.of(key));
-        return call(request, "describe " + subject).stream()
+        return describe(key).stream()
                 .filter(config -> config.name().equals(key))
                 .map(config -> Objects.requireNonNullElse(config.value(), ""))
                 .findFirst()
                 .orElse("");
+    }
+
+    private List<DescribeConfigsResourceResult> describe(String key) {
+        var request = AdminRequest.describeConfigs(type, name);
+        ((DescribeConfigsRequest) request.message()).resources().get(0).setConfigurationKeys(List.of(key));
+        return call(request, "describe " + subject);
     }
 
     /** Applies all changes or none. */

@@ -14,6 +14,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -144,6 +147,30 @@ public final class GroupAdmin {
     private static Map<TopicPartition, OffsetAndMetadata> commits(Map<TopicPartition, Long> offsets) {
         return offsets.entrySet().stream()
                 .collect(Collectors.toMap(Map.Entry::getKey, each -> OffsetAndMetadata.of(each.getValue())));
+    }
+
+    /** Returns the offsets in one topic, in order. Fails if the group has none. */
+    public SortedMap<Integer, Long> offsetsIn(String type, String topic) {
+        SortedMap<Integer, Long> found = new TreeMap<>();
+        offsets(type).forEach((partition, progress) -> {
+            if (partition.topic().equals(topic)) {
+                found.put(partition.partition(), progress.offset());
+            }
+        });
+        if (found.isEmpty()) {
+            throw AdminErrors.failure(
+                    ErrorCode.RESOURCE_NOT_FOUND, "The group " + id + " has no offsets in the topic " + topic + ".");
+        }
+        return found;
+    }
+
+    /** Fails while a member subscribes to the topic, or a share group has any member. */
+    public void deleteOffsets(String type, String topic, Set<Integer> partitions) {
+        call(
+                type.equals(SHARE)
+                        ? AdminRequest.deleteShareOffsets(id, topic)
+                        : AdminRequest.deleteCommittedOffsets(id, topic, partitions),
+                "delete the offsets of the group " + id + " in " + topic);
     }
 
     public void delete() {

@@ -82,7 +82,7 @@ public final class Topics {
     }
 
     /** Returns the placement of those partitions that exist, and that the user may describe. */
-    static List<Partition> current(AdminSession session, Set<TopicPartition> partitions) {
+    public static List<Partition> current(AdminSession session, Set<TopicPartition> partitions) {
         Set<String> names = partitions.stream().map(TopicPartition::topic).collect(Collectors.toSet());
         return visible(session, names).stream()
                 .filter(each -> partitions.contains(each.id()))

@@ -13,6 +13,7 @@ import io.rowlock.systemtest.process.PostgresServer;
 import io.rowlock.systemtest.process.RowlockProcess;
 import io.rowlock.systemtest.process.TestServers;
 import io.rowlock.testkit.project.Release;
+import io.rowlock.testkit.tier.LongTier;
 import io.rowlock.testkit.tier.SafetyTier;
 import io.rowlock.testkit.wait.Wait;
 import java.io.IOException;
@@ -371,5 +372,44 @@ class ConsumersTest {
         Wait.await("doctor lists none")
                 .pollInterval(Duration.ofSeconds(2))
                 .untilAsserted(() -> assertThat(rowlock("doctor").out()).doesNotContain("unhandled"));
+    }
+
+    @Test
+    @LongTier
+    void aTopicWithTooManyOffsetsLeavesTheOthersMeasured() {
+        String crowded = topic("crowded", Map.of());
+        String calm = topic("calm", Map.of());
+        commit("calm-reader", calm, 3);
+        commit("crowd-reader", crowded, 3);
+        shop.own("INSERT INTO rowlock.consumer_position (group_id, topic, partition_index, next_offset)"
+                + " SELECT 'crowd-' || n / 1000, '" + crowded + "', n % 1000, 0 FROM generate_series(0, 300000) AS n");
+        try {
+            Wait.await("the survey")
+                    .untilAsserted(() -> assertThat(rowlock("doctor").out())
+                            .contains("too-many-offsets", crowded)
+                            .doesNotContain("task-failing"));
+            commit("calm-reader", calm, 4);
+            cluster.await("SELECT lag::text FROM rowlock.v_consumers WHERE name = 'calm-reader'", "6");
+            assertThat(rowlock("topic describe " + crowded).err()).contains("too many offsets");
+        } finally {
+            shop.own("DELETE FROM rowlock.consumer_position WHERE topic = '" + crowded + "'");
+        }
+        cluster.await("SELECT lag::text FROM rowlock.v_consumers WHERE name = 'crowd-reader'", "7");
+    }
+
+    @Test
+    void deletesTheOffsetsOfAGroupAndOfAQueueInOneTopic() {
+        String topic = topic("left", Map.of());
+        commit("leaving", topic, 3);
+        startQueueAt("leaving-queue", topic, 2);
+
+        for (String group : List.of("leaving", "leaving-queue")) {
+            assertThat(rowlock("group delete-offsets " + group + " --topic " + topic + " --yes")
+                            .expectSuccess()
+                            .out())
+                    .contains("Deleted 1 offset of the group " + group);
+        }
+
+        assertThat(rowlock("topic describe " + topic).out()).doesNotContain("leaving");
     }
 }

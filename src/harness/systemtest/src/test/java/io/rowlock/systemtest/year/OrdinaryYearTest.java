@@ -237,6 +237,10 @@ class OrdinaryYearTest extends Year {
                     () -> assertThat(broken.health())
                             .containsPattern(
                                     "payments-1 is blocked at offset \\d+ .* since 20\\d\\d-.*This release is broken"));
+            await(
+                    "the cluster names the exception",
+                    () -> assertThat(site.rowlock("topic describe payments").err())
+                            .containsPattern("keeps failing at offset \\d+ of payments-1: .*This release is broken"));
         } finally {
             broken.stop();
         }

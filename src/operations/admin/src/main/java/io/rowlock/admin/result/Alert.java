@@ -41,6 +41,7 @@ public record Alert(
                     "consumer-near-retention",
                     "consumer-overtaken",
                     "consumer-beyond-end",
+                    "too-many-offsets",
                     "unknown-retention-consumer",
                     "dead-letters-failing",
                     "unhandled-dead-letters",

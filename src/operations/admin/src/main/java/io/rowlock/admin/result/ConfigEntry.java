@@ -39,7 +39,7 @@ public record ConfigEntry(
 
     /** Returns all settings, by name. */
     public static List<ConfigEntry> list(Configs configs) {
-        return configs.describe().stream()
+        return configs.describeAll().stream()
                 .map(config -> new ConfigEntry(
                         config.name(),
                         config.value(),

@@ -26,13 +26,13 @@ public record GroupOffset(
         @Schema("The ids of the members that are assigned the partition.")
         List<String> members,
 
-        @Schema("The age of the record at the offset, or 0 without lag. Needs timeLag, and Read on the topic.")
+        @Schema("The age of the oldest record in the lag, or 0 without lag. Needs timeLag, and Read on the topic.")
         @JsonInclude(NON_NULL)
         @Nullable
         Long lagMs)
         implements Result {
 
-    public static GroupOffset of(GroupDescription.Partition partition, @Nullable Long lagMs) {
+    public static GroupOffset of(GroupDescription.Partition partition, boolean withTime) {
         return new GroupOffset(
                 partition.id().topic(),
                 partition.id().partition(),
@@ -41,6 +41,6 @@ public record GroupOffset(
                 partition.lag(),
                 partition.beyondEnd(),
                 partition.members(),
-                lagMs);
+                withTime ? partition.lagMs() : null);
     }
 }

@@ -8,8 +8,12 @@ import io.rowlock.admin.GroupDescription;
 import io.rowlock.admin.Offsets;
 import io.rowlock.admin.json.Schema;
 import io.rowlock.client.TopicPartition;
+import io.rowlock.protocol.message.DescribeConsumersResponse.DescribedConsumer;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
+import java.util.function.LongBinaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** A group, with the sums over its partitions. */
@@ -49,27 +53,65 @@ public record GroupSummary(
     }
 
     /**
-     * @param ranges the lag covers no other partitions
-     * @param counted the partitions whose end offsets the lag needs
+     * Sums what a survey has found.
+     *
+     * @param consumers the group in each of its topics
+     * @param counted the part of them that the lag covers
      */
+    public static GroupSummary of(
+            GroupAdmin.Listed listed,
+            Collection<DescribedConsumer> consumers,
+            List<DescribedConsumer> counted,
+            boolean withTime) {
+        return new GroupSummary(
+                listed.id(),
+                listed.type(),
+                listed.state(),
+                listed.coordinator(),
+                null,
+                consumers.stream().map(DescribedConsumer::topic).toList(),
+                combine(counted, each -> each.lag() < 0 ? null : each.lag() - each.inboxRecords(), Long::sum),
+                counted.stream()
+                        .mapToInt(DescribedConsumer::partitionsBeyondEnd)
+                        .sum(),
+                withTime ? combine(counted, each -> each.lagMs() < 0 ? null : each.lagMs(), Math::max) : null);
+    }
+
     public static GroupSummary of(
             GroupAdmin.Listed listed,
             GroupDescription group,
             Map<TopicPartition, Offsets.Range> ranges,
-            List<GroupDescription.Partition> counted,
-            @Nullable Long lagMs) {
+            boolean withTime) {
+        List<GroupDescription.Partition> counted = group.partitions(ranges).stream()
+                .filter(each -> group.countsLagIn(each.id()))
+                .toList();
         return new GroupSummary(
                 listed.id(),
                 listed.type(),
                 listed.state(),
                 listed.coordinator(),
                 group.members().size(),
-                group.partitionIds().stream()
-                        .map(TopicPartition::topic)
-                        .distinct()
-                        .toList(),
-                counted.stream().allMatch(each -> each.endOffset() != null) ? group.totalLag(ranges) : null,
+                List.copyOf(group.topics()),
+                combine(counted, GroupDescription.Partition::lag, Long::sum),
                 group.beyondEnd(ranges).size(),
-                lagMs);
+                withTime ? combine(counted, GroupDescription.Partition::lagMs, Math::max) : null);
+    }
+
+    /** Returns null if a value is unknown. */
+    private static <T> @Nullable Long combine(
+            List<T> parts, Function<T, @Nullable Long> value, LongBinaryOperator operator) {
+        long result = 0;
+        for (T part : parts) {
+            Long next = value.apply(part);
+            if (next == null) {
+                return null;
+            }
+            result = operator.applyAsLong(result, next);
+        }
+        return result;
+    }
+
+    public GroupSummary withMembers(@Nullable Integer count) {
+        return new GroupSummary(id, type, state, coordinator, count, topics, lag, partitionsBeyondEnd, lagMs);
     }
 }

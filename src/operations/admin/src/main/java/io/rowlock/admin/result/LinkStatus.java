@@ -20,7 +20,8 @@ public record LinkStatus(
 
         String sourceClusterId,
 
-        @Schema("The sum over the partitions that are being copied.")
+        @Schema(
+                "The sum over the partitions that are being copied, and those that the source has gained during a pause.")
         long lagRecords,
 
         @Schema("The maximum over the partitions that are being copied.")

@@ -7,6 +7,7 @@ import io.rowlock.admin.GroupAdmin;
 import io.rowlock.admin.GroupDescription;
 import io.rowlock.admin.OffsetReset;
 import io.rowlock.admin.Offsets;
+import io.rowlock.admin.result.Blocker;
 import io.rowlock.admin.result.GroupMember;
 import io.rowlock.admin.result.GroupOffset;
 import io.rowlock.admin.result.GroupSummary;
@@ -24,6 +25,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code rowlock group}. */
@@ -57,15 +59,15 @@ public class GroupCommand extends ClientCommand {
     int describe(@Parameters(paramLabel = "GROUP", description = "The group.") String id) {
         return run(session -> {
             GroupAdmin.Listed listed = new GroupAdmin(session, id).require();
-            GroupDescription group = GroupDescription.read(session, listed);
+            GroupDescription group = GroupDescription.read(session, listed).withSurvey(session, id);
             Map<TopicPartition, Offsets.Range> ranges = Offsets.visibleRanges(session, group.partitionIds());
             List<GroupDescription.Partition> partitions = group.partitions(ranges);
             List<GroupDescription.Partition> counted = partitions.stream()
                     .filter(each -> group.countsLagIn(each.id()))
                     .toList();
-            GroupSummary summary = GroupSummary.of(listed, group, ranges, counted, null);
+            GroupSummary summary = GroupSummary.of(listed, group, ranges, false);
             List<GroupOffset> offsets =
-                    partitions.stream().map(each -> GroupOffset.of(each, null)).toList();
+                    partitions.stream().map(each -> GroupOffset.of(each, false)).toList();
             List<GroupMember> members =
                     group.members().stream().map(GroupMember::of).toList();
             output().details(
@@ -82,6 +84,7 @@ public class GroupCommand extends ClientCommand {
             if (unknown > 0) {
                 terminal.note("The total lag omits " + Output.count(unknown, "partition") + " without a leader.");
             }
+            Blocker.list(session, group.surveyed()).forEach(each -> terminal.note(each.sentence()));
             for (GroupDescription.Partition each : group.beyondEnd(ranges)) {
                 terminal.note("Offset " + each.offset() + " is beyond the end of " + each.id() + ", which is "
                         + each.endOffset()
@@ -137,6 +140,31 @@ public class GroupCommand extends ClientCommand {
         });
     }
 
+    @Command(name = "delete-offsets", description = "Delete a group's offsets of a topic that it no longer reads.")
+    int deleteOffsets(
+            @Parameters(paramLabel = "GROUP", description = "The group.") String id,
+            @Option(
+                            names = {"-t", "--topic"},
+                            required = true,
+                            paramLabel = "TOPIC",
+                            description = "The topic.")
+                    String topic,
+            @Mixin Preview preview) {
+        return run(session -> {
+            GroupAdmin group = new GroupAdmin(session, id);
+            String type = group.require().type();
+            Map<Integer, Long> offsets = group.offsetsIn(type, topic);
+            List<Row> rows = offsets.entrySet().stream()
+                    .map(each -> row(topic, each.getKey()).with("offset", each.getValue()))
+                    .toList();
+            String what = Output.count(offsets.size(), "offset") + " of the group " + id;
+            if (preview.proceeds(terminal, rows, "Delete " + what + "?")) {
+                group.deleteOffsets(type, topic, offsets.keySet());
+                output().done(new Row().with("group", id).with("topic", topic), "Deleted " + what + ".");
+            }
+        });
+    }
+
     @Command(name = "reset-offsets", description = "Set the offsets of a group without members.")
     int resetOffsets(
             @Parameters(paramLabel = "GROUP", description = "The group.") String id,
@@ -145,6 +173,12 @@ public class GroupCommand extends ClientCommand {
         return run(session -> {
             OffsetReset reset = new OffsetReset(session, id, options.request());
             List<OffsetChange> changes = OffsetChange.list(reset);
+            long skipped = changes.stream()
+                    .mapToLong(each -> Math.max(0, each.skipped()))
+                    .sum();
+            if (skipped > 0) {
+                terminal.note("The group skips up to " + Output.count(skipped, "record") + ".");
+            }
             if (options.dryRun) {
                 terminal.note(Preview.NOTHING_CHANGED);
             } else {

@@ -25,7 +25,7 @@ final class OffsetResetOptions {
     @Option(
             names = {"-t", "--topic"},
             paramLabel = "TOPIC",
-            description = "Default: every partition in which the group has an offset.")
+            description = "Default: all topics in which the group has an offset.")
     @Nullable
     String topic;
 

@@ -31,6 +31,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -69,6 +70,15 @@ public final class ProduceCommand extends ClientCommand implements Callable<Inte
 
     @Option(names = "--from-json", description = "Read lines as consume --json prints them.")
     boolean fromJson;
+
+    @Option(
+            names = "--csv",
+            description = "Write each row of a CSV file as a JSON object. The first row names the fields.")
+    boolean csv;
+
+    @Option(names = "--key-column", paramLabel = "NAME", description = "With --csv, the column that has the key.")
+    @Nullable
+    String keyColumn;
 
     @Option(names = "--keep-partitions", description = "With --from-json, write to the partition that each line names.")
     boolean keepsPartitions;
@@ -125,7 +135,8 @@ public final class ProduceCommand extends ClientCommand implements Callable<Inte
     }
 
     private long produce(ClientSession session, LineReader lines) {
-        Function<byte[], OutgoingRecord> parser = parser().andThen(encoding.encoder(session.connection(), topic));
+        RecordSource source = open(lines);
+        UnaryOperator<OutgoingRecord> encoder = encoding.encoder(session.connection(), topic);
         List<Topics.Partition> partitions = partitions(session);
         Topics.select(topic, partitions, partition == null ? null : List.of(partition));
         PartitionChoice choice = new PartitionChoice(partition, keepsPartitions, partitions.size(), terminal::note);
@@ -136,7 +147,7 @@ public final class ProduceCommand extends ClientCommand implements Callable<Inte
             terminal.note("Type one record per line, and end with Ctrl-D.");
         }
         try {
-            sendLines(lines, producer, parser.andThen(record -> complete(record, choice)));
+            sendAll(lines, source, producer, record -> complete(encoder.apply(record), choice));
         } catch (CommandException e) {
             if (e.reason() != CommandException.Reason.USAGE) {
                 throw e;
@@ -181,25 +192,47 @@ public final class ProduceCommand extends ClientCommand implements Callable<Inte
         });
     }
 
-    private void sendLines(LineReader lines, Producer producer, Function<byte[], OutgoingRecord> parser) {
+    private void sendAll(
+            LineReader lines, RecordSource source, Producer producer, UnaryOperator<OutgoingRecord> finish) {
         int pendingMax = isTyped() ? 0 : PENDING_RECORDS_MAX;
-        for (byte[] line = lines.next(); line != null; line = lines.next()) {
-            try {
-                unsent.add(new Line(lines.number(), line.length, parser.apply(line)));
-            } catch (IllegalArgumentException e) {
-                // A blank line is a valid plain value. In a format with a key or JSON, it is only layout.
-                if (!new String(line, UTF_8).matches("[\\h\\v]*")) {
-                    throw new CommandException(
-                            CommandException.Reason.USAGE,
-                            "Cannot read line " + lines.number() + ": " + e.getMessage() + ".",
-                            e);
+        try {
+            for (OutgoingRecord record = source.next(); record != null; record = source.next()) {
+                add(lines.number(), record, finish);
+                if (!lines.hasBufferedLine() || unsent.size() >= LINES_MAX) {
+                    send(producer);
+                    awaitPending(pendingMax);
                 }
             }
-            if (!lines.hasBufferedLine() || unsent.size() >= LINES_MAX) {
-                send(producer);
-                awaitPending(pendingMax);
+        } catch (IllegalArgumentException e) {
+            throw unreadable(lines, e);
+        }
+        send(producer);
+    }
+
+    private void add(long line, OutgoingRecord record, UnaryOperator<OutgoingRecord> finish) {
+        try {
+            int bytes = length(record.key())
+                    + length(record.value())
+                    + record.headers().stream()
+                            .mapToInt(header -> length(header.value()))
+                            .sum();
+            unsent.add(new Line(line, bytes, finish.apply(record)));
+        } catch (IllegalArgumentException e) {
+            if (fromJson || separator != null || !isBlank(record.value())) {
+                throw e;
             }
         }
+    }
+
+    private static int length(byte @Nullable [] bytes) {
+        return bytes == null ? 0 : bytes.length;
+    }
+
+    private static CommandException unreadable(LineReader lines, IllegalArgumentException cause) {
+        return new CommandException(
+                CommandException.Reason.USAGE,
+                "Cannot read line " + lines.number() + ": " + cause.getMessage() + ".",
+                cause);
     }
 
     private void send(Producer producer) {
@@ -226,14 +259,45 @@ public final class ProduceCommand extends ClientCommand implements Callable<Inte
         }
     }
 
-    private Function<byte[], OutgoingRecord> parser() {
-        if ((key != null ? 1 : 0) + (separator != null ? 1 : 0) + (fromJson ? 1 : 0) > 1) {
-            throw CommandException.usage("Pass only one of --key, --key-separator and --from-json.");
+    private RecordSource open(LineReader lines) {
+        if ((key != null ? 1 : 0) + (separator != null ? 1 : 0) + (fromJson ? 1 : 0) + (csv ? 1 : 0) > 1) {
+            throw CommandException.usage("Pass only one of --key, --key-separator, --from-json and --csv.");
+        }
+        if (keyColumn != null && !csv) {
+            throw CommandException.usage("--key-column needs --csv.");
         }
         if (keepsPartitions && (!fromJson || partition != null)) {
             throw CommandException.usage(
                     "--keep-partitions needs --from-json, and cannot be combined with --partition.");
         }
+        try {
+            return csv ? new CsvRecords(lines, topic, keyColumn) : eachLine(lines, parser());
+        } catch (IllegalArgumentException e) {
+            throw unreadable(lines, e);
+        }
+    }
+
+    private static RecordSource eachLine(LineReader lines, Function<byte[], OutgoingRecord> parser) {
+        return () -> {
+            for (byte[] line = lines.next(); line != null; line = lines.next()) {
+                try {
+                    return parser.apply(line);
+                } catch (IllegalArgumentException e) {
+                    if (!isBlank(line)) {
+                        throw e;
+                    }
+                }
+            }
+            return null;
+        };
+    }
+
+    /** A blank line is a valid plain value. In a format with a key or JSON, it is only layout. */
+    private static boolean isBlank(byte @Nullable [] line) {
+        return line != null && new String(line, UTF_8).matches("[\\h\\v]*");
+    }
+
+    private Function<byte[], OutgoingRecord> parser() {
         if (fromJson) {
             RecordJson json = new RecordJson();
             return line -> json.parse(line, topic);

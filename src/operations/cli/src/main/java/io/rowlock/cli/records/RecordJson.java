@@ -66,7 +66,8 @@ final class RecordJson {
     }
 
     /**
-     * Reads the key, value, headers, timestamp and partition. A key or value that is an object, an array or a number becomes its JSON text.
+     * Reads the key, value, headers, timestamp and partition. A key or value that is an object, an array or a number becomes its JSON text,
+     * unless it is the HTTP API's object with only the field {@code base64}.
      *
      * @throws IllegalArgumentException if the line is not such a record
      */
@@ -133,6 +134,10 @@ final class RecordJson {
         if (value.equals(JsonValue.NULL)) {
             return null;
         }
+        // The HTTP API writes timestamps as strings.
+        if (value instanceof JsonString text && text.getString().matches("-1|\\d{1,18}")) {
+            return text.getString().equals("-1") ? null : Long.valueOf(text.getString());
+        }
         throw new IllegalArgumentException("\"timestamp\" is not a number of milliseconds");
     }
 
@@ -149,6 +154,12 @@ final class RecordJson {
         boolean decoded = object.containsKey(name + SCHEMA_ID);
         if (!decoded && value.equals(JsonValue.NULL)) {
             return null;
+        }
+        if (!decoded
+                && value instanceof JsonObject form
+                && form.size() == 1
+                && form.get("base64") instanceof JsonString encoded) {
+            return Base64.getDecoder().decode(encoded.getString());
         }
         return utf8(
                         name,

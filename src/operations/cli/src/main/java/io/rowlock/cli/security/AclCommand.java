@@ -27,7 +27,14 @@ public final class AclCommand extends ClientCommand {
 
     @Command(description = "List the ACLs that match all given options.")
     int list(@Mixin AclOptions options) {
-        return run(session -> print(Acls.find(session, options.filter())));
+        return run(session -> {
+            print(Acls.find(session, options.filter()));
+            int others = Acls.find(session, options.filterOfEveryone()).size();
+            if (others > 0) {
+                terminal.note("The list omits " + Output.count(others, "matching ACL")
+                        + " of User:*, which includes this user.");
+            }
+        });
     }
 
     @Command(description = "Create an ACL for each given resource and operation.")

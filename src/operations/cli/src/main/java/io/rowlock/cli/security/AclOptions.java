@@ -115,10 +115,18 @@ final class AclOptions {
 
     /** Values are not trimmed, so that they can select a stored ACL with a space and leave its correction alone. */
     Predicate<AclBinding> filter() {
+        return filter(principal);
+    }
+
+    /** Selects the ACLs of all users that {@link #filter} omits for one. */
+    Predicate<AclBinding> filterOfEveryone() {
+        return principal == null || qualified(principal).equals("User:*") ? acl -> false : filter("User:*");
+    }
+
+    private Predicate<AclBinding> filter(@Nullable String wanted) {
         List<Resource> resources = resources();
         List<AclOperation> selected = operations();
-        return acl -> (principal == null
-                        || List.of(principal, qualified(principal)).contains(acl.principal()))
+        return acl -> (wanted == null || List.of(wanted, qualified(wanted)).contains(acl.principal()))
                 && (selected.isEmpty() || selected.contains(acl.operation()))
                 && (resources.isEmpty() || resources.contains(new Resource(acl.resourceType(), acl.resourceName())))
                 && (!prefixed || acl.patternType() == PatternType.PREFIXED)

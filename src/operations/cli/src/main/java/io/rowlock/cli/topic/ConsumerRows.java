@@ -5,6 +5,7 @@ import io.rowlock.admin.CommandException;
 import io.rowlock.admin.Offsets;
 import io.rowlock.admin.TopicConsumers;
 import io.rowlock.admin.Topics;
+import io.rowlock.admin.result.Blocker;
 import io.rowlock.admin.result.TopicConsumer;
 import io.rowlock.cli.terminal.Output;
 import io.rowlock.cli.terminal.Terminal;
@@ -23,6 +24,7 @@ final class ConsumerRows {
         if (found.warning() != null) {
             terminal.note(found.warning());
         }
+        Blocker.list(session, found.consumers()).forEach(each -> terminal.note(each.sentence()));
         return found.consumers().stream().map(TopicConsumer::of).toList();
     }
 

@@ -222,7 +222,9 @@ public final class TopicCommand extends ClientCommand {
             Set<String> names = found.keySet();
             confirmation.require(terminal, "Delete " + String.join(", ", names) + " with all records?");
             for (String name : names) {
-                TopicChanges.delete(session, name);
+                TopicChanges.delete(session, name).ifPresent(waiting -> {
+                    throw CommandException.failed("The deletion of " + name + " has begun. " + waiting);
+                });
                 output().done(new Row().with("topic", name), "Deleted the topic " + name + ".");
             }
         });

@@ -145,8 +145,9 @@ class AdminApiTest extends OnOneNode {
 
         api.post(group + "/reset-offsets", "{'topic':'reset','partitions':[0],'to':'latest'}");
         assertThat(api.post(group + "/reset-offsets", "{'shiftBy':-4}"))
-                .isEqualTo(json(
-                        "{'applied':true,'items':[{'topic':'reset','partition':0,'oldOffset':'5','newOffset':'1'}]}"));
+                .isEqualTo(
+                        json(
+                                "{'applied':true,'items':[{'topic':'reset','partition':0,'oldOffset':'5','newOffset':'1','skipped':-4}]}"));
         assertThat(api.get("/groups?filter=billing&type=classic").at("/items/0"))
                 .isEqualTo(api.get(group))
                 .isEqualTo(
@@ -231,7 +232,7 @@ class AdminApiTest extends OnOneNode {
             400 | PATCH /cluster/configs               | {}                                       | configs is missing
             404 | GET /nodes/7/configs                 |                                          | no node 7
             404 | GET /topics/none/configs             |                                          | UNKNOWN_TOPIC_OR_PARTITION
-            400 | POST /groups/g/reset-offsets         | {'to':'latest','shiftBy':1}              | either
+            400 | POST /groups/g/reset-offsets         | {'to':'latest','shiftBy':1}              | one of
             400 | POST /groups/g/reset-offsets         | {'to':'soon'}                            | to is 'soon'
             400 | POST /groups/g/reset-offsets         | {'to':'0','partitions':[0]}              | needs the field topic
             400 | POST /groups/g/reset-offsets         | {'to':'0','topic':'t','partitions':[]}   | partitions is empty

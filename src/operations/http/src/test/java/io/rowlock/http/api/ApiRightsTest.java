@@ -4,8 +4,12 @@ import static io.rowlock.http.api.ApiClient.each;
 import static io.rowlock.http.api.ApiClient.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rowlock.broker.access.Principal;
+import io.rowlock.broker.gateway.Caller;
 import io.rowlock.http.HttpFixture;
+import io.rowlock.protocol.message.ReportFailureRequest;
 import io.rowlock.testkit.tier.SafetyTier;
+import io.rowlock.testkit.wait.Wait;
 import java.io.IOException;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -81,6 +85,12 @@ class ApiRightsTest extends OnOneNode {
             POST /topics/secret/purge                   | {}
             GET /groups/hidden                          |
             DELETE /groups/hidden                       |
+            GET /groups/hidden/blockers                 |
+            GET /topics/secret/blockers                 |
+            DELETE /groups/hidden/offsets/secret        |
+            POST /groups/hidden/reset-offsets           | {'offsets':[{'topic':'secret','partition':0,'offset':0}]}
+            POST /deleted-topics/preview                | {'topic':'secret'}
+            POST /outboxes/cluster/parked/retry         |
             GET /groups/hidden/members                  |
             GET /groups/hidden/offsets                  |
             POST /groups/hidden/reset-offsets           | {'to':'latest'}
@@ -189,6 +199,33 @@ class ApiRightsTest extends OnOneNode {
         allow("watcher", "write", "topic", "secret");
         watcher.expect(403, "POST", "/topics/secret/purge", "{}");
         assertThat(each(watcher.get("/topics/secret/records"), "/value/text")).containsExactly("v");
+    }
+
+    @Test
+    void theExceptionOfABlockedGroupNeedsRead() {
+        ApiClient auditor = user("auditor");
+        allow("auditor", "describe", "group", "hidden");
+        assertThat(auditor.get("/groups").at("/items/0/topics")).isEmpty();
+        allow("auditor", "describe", "topic", "secret");
+        ReportFailureRequest report = new ReportFailureRequest()
+                .setGroupId("hidden")
+                .setTopic("secret")
+                .setCause("card 4711");
+        Wait.result(fixture.gateway(1).send(1, new Caller(Principal.user(HttpFixture.ADMIN), null), report, (short) 0));
+
+        assertThat(each(auditor.get("/groups/hidden/blockers"), "/exception")).containsExactly("null");
+        allow("auditor", "read", "topic", "secret");
+        assertThat(each(auditor.get("/groups/hidden/blockers"), "/exception")).containsExactly("card 4711");
+        auditor.expect(403, "DELETE", "/groups/hidden/offsets/secret", "");
+    }
+
+    @Test
+    void theAclsOfAUserIncludeThoseOfAllUsers() {
+        allow("ada", "read", "topic", "own");
+        allow("adam", "read", "topic", "other");
+        allow("*", "read", "transactional-id", "shared");
+
+        assertThat(each(admin.get("/acls?user=ada"), "/resourceName")).containsExactlyInAnyOrder("own", "shared");
     }
 
     @Test

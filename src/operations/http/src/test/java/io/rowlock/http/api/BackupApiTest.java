@@ -59,6 +59,9 @@ class BackupApiTest {
             String id = api.get(topic).get("id").asText();
             api.expect(204, "DELETE", topic, "");
             assertThat(ApiClient.each(api.get("/deleted-topics"), "/id")).containsExactly(id);
+            JsonNode preview = api.post("/deleted-topics/preview", "{'topic':'orders'}");
+            assertThat(preview.get("records").asInt()).isEqualTo(1);
+            assertThat(preview.at("/warnings/0").asText()).contains("retention.ms was the default");
             api.expect(400, "POST", "/topic-restores", "{'topic':'orders','id':'short'}");
             api.expect(404, "POST", "/topic-restores", "{'topic':'other'}");
             api.expect(204, "POST", "/topic-restores", "{'topic':'orders','id':'" + id + "'}");
@@ -68,6 +71,25 @@ class BackupApiTest {
             Wait.until("it has its record", () -> api.get(topic).get("records").asInt() > 0);
             api.expect(409, "POST", "/topic-restores", "{'topic':'orders'}");
             api.expect(404, "DELETE", "/topic-restores/orders", "");
+        }
+    }
+
+    @Test
+    void aDeletionThatWaitsForTheBucketSaysSo(@TempDir Path data) throws IOException {
+        try (BucketInProcess bucket = new BucketInProcess();
+                HttpFixture fixture = new HttpFixture(data, 1, Map.of(), bucket.config(Duration.ofHours(1)))) {
+            ApiClient api = ApiClient.serve(fixture, 1, Map.of());
+            String topic = api.topic("orders", 1);
+            bucket.fail("access denied");
+            api.produce(topic, "{'value':'a'}");
+
+            assertThat(api.expect(202, "DELETE", topic, "").get("detail").asText())
+                    .contains("not deleted yet", "access denied");
+
+            bucket.recover();
+            Wait.until(
+                    "the topic is gone", () -> api.get("/topics").get("total").asInt() == 0);
+            assertThat(ApiClient.each(api.get("/deleted-topics"), "/complete")).containsExactly("true");
         }
     }
 }

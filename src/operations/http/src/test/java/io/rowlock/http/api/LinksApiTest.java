@@ -36,17 +36,21 @@ class LinksApiTest extends OnOneNode {
         sourceApi.produce(sourceApi.topic("orders", 2), "{'partition':1}", "{'partition':1}");
         sourceApi.topic("taken", 1);
         api.topic("taken", 1);
+        create(fixture, source, ".*");
+    }
+
+    private static void create(HttpFixture target, HttpFixture origin, String topics) {
         AlterLinkRequest create = new AlterLinkRequest()
                 .setOperation(LinkOperation.CREATE.code())
                 .setName("old")
                 .setSettings(List.of(
                         setting(
                                 LinkSettingNames.SOURCE,
-                                source.cluster().node(1).bootstrap()),
-                        setting(LinkSettingNames.TOPICS, ".*"),
+                                origin.cluster().node(1).bootstrap()),
+                        setting(LinkSettingNames.TOPICS, topics),
                         setting(LinkSettingNames.REGISTRY_LOGIN, "user:s3cret")));
         AlterLinkResponse created = (AlterLinkResponse)
-                Wait.result(fixture.gateway(1).send(1, new Caller(Principal.ANONYMOUS, null), create, (short) 0));
+                Wait.result(target.gateway(1).send(1, new Caller(Principal.ANONYMOUS, null), create, (short) 0));
         assertThat(created.errorCode()).as(created.errorMessage()).isZero();
     }
 
@@ -86,6 +90,40 @@ class LinksApiTest extends OnOneNode {
         assertThat(api.get("/links/old").get("state").asText()).isEqualTo("paused");
         api.expect(204, "POST", "/links/old/resume", "");
         assertThat(api.get("/links/old").get("state").asText()).isEqualTo("running");
+    }
+
+    @Test
+    void aPausedLinkCountsNewPartitionsAndTopicsAsLag(@TempDir Path data) throws IOException {
+        try (HttpFixture standby = new HttpFixture(data, 1)) {
+            ApiClient standbyApi = ApiClient.serve(standby, 1, Map.of());
+            ApiClient sourceApi = ApiClient.serve(fixture, 1, Map.of());
+            String grown = sourceApi.topic("own-grown", 1);
+            create(standby, fixture, "own-.*");
+            Wait.until(
+                    "the topic is copied",
+                    () -> standbyApi.get("/links/old").get("topics").asInt() == 1);
+            standbyApi.expect(204, "POST", "/links/old/pause", "");
+
+            sourceApi.expect(204, "POST", grown + "/partitions", "{'count':2}");
+            sourceApi.produce(grown, "{'partition':0}", "{'partition':1}", "{'partition':1}");
+            sourceApi.produce(sourceApi.topic("own-new", 1), numbered(7));
+
+            Wait.await("the lag")
+                    .untilAsserted(() -> assertThat(standbyApi
+                                    .get("/links/old")
+                                    .get("lagRecords")
+                                    .asInt())
+                            .isEqualTo(10));
+            assertThat(each(standbyApi.get("/links/old/problems"), "/subject"))
+                    .containsExactly("topic own-grown", "topic own-new");
+            standbyApi.expect(204, "POST", "/links/old/resume", "");
+            Wait.await("the copy").untilAsserted(() -> {
+                assertThat(each(standbyApi.get("/links/old/partitions"), "/copiedEnd"))
+                        .containsExactly("1", "2", "7");
+                assertThat(standbyApi.get("/links/old").get("lagRecords").asInt())
+                        .isZero();
+            });
+        }
     }
 
     @Test

@@ -65,6 +65,11 @@ class OutboxApiTest {
             assertThat(ada.get("/outboxes/shop/parked?skip=2").get("total").asInt())
                     .isEqualTo(2);
 
+            assertThat(parked.get("warning").asText()).contains("omits 1 parked row that you may not see");
+            assertThat(each(ada.get("/outboxes/shop/parked?filter=SCRIBE"), "/topic"))
+                    .containsExactly("described");
+            assertThat(ada.get("/outboxes/shop/parked?filter=secret")).isEqualTo(json("{'items':[],'total':0}"));
+            ada.expect(403, "POST", "/outboxes/shop/parked/retry", "");
             JsonNode scheduled = ada.get("/outboxes/shop/scheduled");
             assertThat(each(scheduled, "/id")).containsExactly("../described &", "../read &");
             assertThat(each(scheduled, "/value/text")).containsExactly("", "v");
@@ -76,7 +81,26 @@ class OutboxApiTest {
             resolvesInboxKeysWithAlterAndRead(ada);
             retriesAllReadableKeysUpToTheLimit(source, ada);
             assertThat(each(ada.get("/outboxes/shop/scheduled"), "/topic")).containsExactly("described");
+            retriesAllWritableRowsUpToTheLimit(source, ada);
         }
+    }
+
+    private static void retriesAllWritableRowsUpToTheLimit(SourceSettings source, ApiClient ada) throws SQLException {
+        try (Connection connection = source.connect();
+                Statement statement = connection.createStatement()) {
+            statement.execute("""
+                    INSERT INTO rowlock.outbox_parked (id, created_at, size, role_name, topic, value, reason, message)
+                    SELECT 1000 + n, now(), 1, 'shop', 'read', 'v', CASE n WHEN 1 THEN 'OUTCOME_UNKNOWN' ELSE 'DENIED' END, 'm'
+                    FROM generate_series(1, 100001) AS n;
+                    SELECT rowlock.schedule('id-' || n, '2100-01-02Z', 'read', 'k', 'v') FROM generate_series(1, 12000) AS n""");
+        }
+        assertThat(ada.get("/outboxes/shop/parked").get("warning").asText())
+                .contains("only the first 100,000 parked rows");
+        assertThat(ada.post("/outboxes/shop/parked/retry", ""))
+                .isEqualTo(json("{'retried':10000,'denied':0,'outcomeUnknown':1,'remaining':89999}"));
+        JsonNode last = ada.get("/outboxes/shop/scheduled?skip=12000");
+        assertThat(last.get("total").asInt()).isEqualTo(12001);
+        assertThat(each(last, "/id")).containsExactly("id-12000");
     }
 
     private static String scheduled(String topic) {

@@ -43,8 +43,8 @@ final class BackwardReader {
         return unavailable;
     }
 
-    /** Returns whether the time ran out. */
-    boolean read(Map<Integer, Selection.Start> starts, int firstWindowMax, Deadline deadline) {
+    /** @param firstWindowMax the most offsets to read of each partition at first */
+    void read(Map<Integer, Selection.Start> starts, int firstWindowMax, Deadline deadline) {
         long size = Math.min(firstWindowMax, limit / Math.max(1, starts.size()) + 2);
         Deque<Window> waiting = new ArrayDeque<>();
         starts.forEach((partition, start) -> {
@@ -55,7 +55,7 @@ final class BackwardReader {
         while (true) {
             waiting.removeIf(window -> window.end <= window.logStart || page.isFull(window.partition));
             if (waiting.isEmpty() || deadline.hasPassed()) {
-                return !waiting.isEmpty();
+                return;
             }
             Map<Integer, Window> windows = new TreeMap<>();
             while (windows.size() < WINDOWS_MAX && !waiting.isEmpty()) {

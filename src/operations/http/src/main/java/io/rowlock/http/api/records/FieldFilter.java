@@ -22,6 +22,9 @@ final class FieldFilter {
     private static final Pattern CONDITION =
             Pattern.compile("\\s*+(\"[^\"]++\"|[^\"=!<>~:]++)\\s*+(==|!=|<=|>=|[=<>~:])(.+)", Pattern.DOTALL);
 
+    private static final Pattern OPERATOR = Pattern.compile("[=<>~&|]");
+    private static final Pattern FURTHER_CONDITION = Pattern.compile("^[=<>~]|[\\s,;&|][^=<>~]*+[=<>~]|\"\\s*+:");
+
     /** Parsing a number takes quadratic time. */
     private static final int NUMBER_LENGTH_MAX = 1000;
 
@@ -46,11 +49,20 @@ final class FieldFilter {
     static @Nullable FieldFilter parse(String condition) {
         Matcher parts = CONDITION.matcher(condition.strip());
         return parts.matches()
+                        && !parts.group(1).startsWith("(")
+                        && !hidesCondition(parts.group(2), parts.group(3).strip())
                 ? new FieldFilter(
                         unquoted(parts.group(1).strip()),
                         parts.group(2),
                         parts.group(3).strip())
                 : null;
+    }
+
+    /** Compared as text, the rest of {@code total>100, total<101} or {@code 100<total<101} would match the wrong records. */
+    private static boolean hidesCondition(String operator, String value) {
+        boolean isOrder = operator.startsWith("<") || operator.startsWith(">");
+        return !value.matches("\"[^\"]*+\"")
+                && (isOrder ? OPERATOR : FURTHER_CONDITION).matcher(value).find();
     }
 
     private static String unquoted(String text) {

@@ -1,21 +1,15 @@
 package io.rowlock.http.api.records;
 
-import io.rowlock.admin.Deadline;
 import io.rowlock.admin.Position;
 import io.rowlock.admin.json.Schema;
-import io.rowlock.admin.records.RecordScanner;
+import io.rowlock.client.IncomingRecord;
 import io.rowlock.http.api.request.Call;
 import io.rowlock.http.api.request.Parameter;
-import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 
 /** Reads one page of records. */
 final class PageReader {
-
-    private static final Duration TIME_MAX = Duration.ofSeconds(5);
 
     private static final int FIRST_WINDOW_MAX = 32;
 
@@ -39,56 +33,17 @@ final class PageReader {
             @Schema("Partitions that were skipped, because no leader responded.")
             List<Integer> unavailablePartitions) {}
 
-    private final Selection selection;
-    private final RecordScanner scan;
-    private final int limit;
-    private final boolean backward;
-    private final MergedPage page;
-    private final Map<Integer, Selection.Start> starts;
-    private final Set<Integer> unavailable;
-    private final Deadline deadline;
-    private final Map<Integer, Long> positions = new TreeMap<>();
+    private PageReader() {}
 
-    PageReader(Call call) {
-        limit = call.parameters().get(LIMIT);
-        backward = call.parameters().get(DIRECTION).equals("backward");
-        selection = new Selection(call, backward ? Position.LATEST : Position.EARLIEST);
-        scan = selection.scan();
-        page = new MergedPage(limit, backward);
-        starts = selection.locate();
-        unavailable = selection.unlocated();
-        deadline = Deadline.after(TIME_MAX);
-    }
-
-    RecordPage read(RecordJson json) {
-        boolean timedOut = backward ? readBackward() : readForward();
-        positions.putAll(page.resumeAt());
+    static RecordPage read(Call call, RecordJson json) {
+        int limit = call.parameters().get(LIMIT);
+        boolean backward = call.parameters().get(DIRECTION).equals("backward");
+        Selection selection = new Selection(call, backward ? Position.LATEST : Position.EARLIEST);
+        MergedScan scan = new MergedScan(selection.scan(), selection.locate(), backward);
+        List<IncomingRecord> records = scan.readPage(limit, FIRST_WINDOW_MAX);
+        Set<Integer> unavailable = selection.unlocated();
+        unavailable.addAll(scan.unavailable());
         return new RecordPage(
-                json.list(page.records()),
-                selection.cursorAt(positions),
-                timedOut || !page.resumeAt().isEmpty(),
-                List.copyOf(unavailable));
-    }
-
-    /** Returns whether the time ran out. */
-    private boolean readForward() {
-        starts.forEach((partition, start) ->
-                scan.read(partition, start.offset(), start.range().end()));
-        while (scan.isActive() && !deadline.hasPassed()) {
-            scan.pollOrPause(page::offer);
-            page.resumeAt().keySet().forEach(scan::stop);
-        }
-        positions.putAll(scan.positions());
-        unavailable.addAll(scan.isActive() ? scan.failing() : scan.unfinished());
-        return scan.isActive();
-    }
-
-    /** Returns whether the time ran out. */
-    private boolean readBackward() {
-        BackwardReader reader = new BackwardReader(scan, page, limit);
-        boolean timedOut = reader.read(starts, FIRST_WINDOW_MAX, deadline);
-        positions.putAll(reader.positions());
-        unavailable.addAll(reader.unavailable());
-        return timedOut;
+                json.list(records), selection.cursorAt(scan.positions()), scan.isActive(), List.copyOf(unavailable));
     }
 }

@@ -16,8 +16,10 @@ import io.rowlock.http.api.request.Problems;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.acl.AclOperation;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** The operations that produce a client's records. */
@@ -33,6 +35,9 @@ final class ProduceRoutes {
 
             @Schema("Like keySubject, for the values.") @Input(notEmpty = true) @Nullable
             String valueSubject,
+
+            @Schema("Rejects the request unless keySubject's latest schema has this id.") @Input(min = 1) @Nullable
+            Integer keySchemaId,
 
             @Schema("The Protobuf message type of the keys. Default is the schema's first.")
             @Input(notEmpty = true)
@@ -52,20 +57,37 @@ final class ProduceRoutes {
             @Nullable
             Integer sequence) {}
 
-    @Schema("An omitted key or value is null.")
+    @Schema(
+            "An omitted key or value is null. A line of the console's export, or of `rowlock consume --json`, is such a record.")
     @SuppressWarnings("ArrayRecordComponent") // It is never compared.
     record NewRecord(
             @Input byte @Nullable [] key,
             @Input byte @Nullable [] value,
+
+            @Schema("Instead of key.") @Input(maxLength = Integer.MAX_VALUE) @Nullable
+            String keyBase64,
+
+            @Schema("Instead of value.") @Input(maxLength = Integer.MAX_VALUE) @Nullable
+            String valueBase64,
+
             @Input List<NewHeader> headers,
             @Input(min = 0) @Nullable Integer partition,
 
-            @Schema("Milliseconds since 1970. Default is now.") @Input(min = 0) @Nullable
-            Long timestamp) {}
+            @Schema("Milliseconds since 1970. Default, and -1, is now.") @Input(min = -1) @Nullable
+            Long timestamp,
+
+            @Schema("The origin of an exported record, like offset. Neither is stored.") @Input @Nullable
+            String topic,
+
+            @Input(min = 0) @Nullable Long offset) {}
 
     @SuppressWarnings("ArrayRecordComponent") // It is never compared.
     record NewHeader(
-            @Input(required = true) String name, @Input byte @Nullable [] value) {}
+            @Input(required = true) String name,
+            @Input byte @Nullable [] value,
+
+            @Schema("Instead of value.") @Input(maxLength = Integer.MAX_VALUE) @Nullable
+            String valueBase64) {}
 
     record ProduceResults(
             @Schema("In the order of the request.") List<ProduceResult> items) {}
@@ -138,16 +160,28 @@ final class ProduceRoutes {
         ProducerToken token = token(body);
         SchemaEncoding keys = new SchemaEncoding(call, decoder, "key", body.keySubject(), body.keyMessage());
         SchemaEncoding values = new SchemaEncoding(call, decoder, "value", body.valueSubject(), body.valueMessage());
+        keys.requireSchema(body.keySchemaId());
+        List<OutgoingRecord> given = IntStream.range(0, body.records().size())
+                .mapToObj(index -> outgoing(
+                        call.name("topic"),
+                        "records[" + index + "].",
+                        body.records().get(index)))
+                .toList();
         List<OutgoingRecord> records = new ArrayList<>();
-        for (NewRecord record : body.records()) {
+        for (OutgoingRecord record : given) {
             int index = records.size();
-            records.add(outgoing(
-                    call.name("topic"), record, keys.apply(index, record.key()), values.apply(index, record.value())));
+            records.add(new OutgoingRecord(
+                    record.topic(),
+                    record.partition(),
+                    record.timestampMillis(),
+                    keys.apply(index, record.key()),
+                    values.apply(index, record.value()),
+                    record.headers()));
         }
         RecordWriter writer = new RecordWriter(call, records);
         List<PartitionWrite.Result> results = token == null
                 ? writer.write(producers, PartitionWrite.Rejection.SKIP)
-                : writeOnce(call, body, token, writer, records);
+                : writeOnce(call, body, token, writer, given, records);
         List<CommandException> failures = results.stream()
                 .map(PartitionWrite.Result::failure)
                 .filter(Objects::nonNull)
@@ -159,13 +193,16 @@ final class ProduceRoutes {
     }
 
     private List<PartitionWrite.Result> writeOnce(
-            Call call, NewRecords body, ProducerToken token, RecordWriter writer, List<OutgoingRecord> records) {
+            Call call,
+            NewRecords body,
+            ProducerToken token,
+            RecordWriter writer,
+            List<OutgoingRecord> given,
+            List<OutgoingRecord> records) {
         int sequence = Objects.requireNonNull(body.sequence());
         RepeatCheck stored = new RepeatCheck(call, body.keySubject() != null, body.valueSubject() != null);
         List<PartitionWrite.Result> results = stored.apply(records, writer.write(token, sequence));
-        return stored.isPartial(call.name("topic"))
-                ? recent.check(call, token, sequence, body.records(), results)
-                : results;
+        return stored.isPartial(call.name("topic")) ? recent.check(call, token, sequence, given, results) : results;
     }
 
     private static @Nullable ProducerToken token(NewRecords body) {
@@ -176,19 +213,44 @@ final class ProduceRoutes {
             return null;
         }
         if (body.keySubject() != null
-                && body.records().stream().anyMatch(record -> record.key() != null && record.partition() == null)) {
-            throw Problems.invalid("With the fields producer and keySubject, each record with a key needs a partition."
-                    + " A new schema changes the encoded key, so a repeat could choose another partition.");
+                && body.keySchemaId() == null
+                && body.records().stream()
+                        .anyMatch(record ->
+                                (record.key() != null || record.keyBase64() != null) && record.partition() == null)) {
+            throw Problems.invalid(
+                    "With the fields producer and keySubject, give keySchemaId, or each record with a key needs a partition."
+                            + " A new schema changes the encoded key, so a repeat could choose another partition.");
         }
         return ProducerToken.parse(body.producer());
     }
 
-    private static OutgoingRecord outgoing(
-            String topic, NewRecord record, byte @Nullable [] key, byte @Nullable [] value) {
+    /** @param path names the record in a message */
+    private static OutgoingRecord outgoing(String topic, String path, NewRecord record) {
         List<RecordHeader> headers = record.headers().stream()
-                .map(header -> new RecordHeader(header.name(), header.value()))
+                .map(header -> new RecordHeader(
+                        header.name(), bytes(path + "headers.value", header.value(), header.valueBase64())))
                 .toList();
-        return new OutgoingRecord(topic, record.partition(), record.timestamp(), key, value, headers);
+        return new OutgoingRecord(
+                topic,
+                record.partition(),
+                Objects.equals(record.timestamp(), -1L) ? null : record.timestamp(),
+                bytes(path + "key", record.key(), record.keyBase64()),
+                bytes(path + "value", record.value(), record.valueBase64()),
+                headers);
+    }
+
+    private static byte @Nullable [] bytes(String field, byte @Nullable [] plain, @Nullable String base64) {
+        if (base64 == null) {
+            return plain;
+        }
+        if (plain != null) {
+            throw Problems.invalid("Give only one of the fields " + field + " and " + field + "Base64.");
+        }
+        try {
+            return Base64.getDecoder().decode(base64);
+        } catch (IllegalArgumentException e) {
+            throw Problems.invalid("The field " + field + "Base64 is not valid: " + e.getMessage() + ".");
+        }
     }
 
     private static ProduceResult result(PartitionWrite.Result result) {

@@ -2,9 +2,9 @@ package io.rowlock.http.api.records;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.rowlock.client.OutgoingRecord;
+import io.rowlock.client.RecordHeader;
 import io.rowlock.http.api.records.PartitionWrite.Result;
-import io.rowlock.http.api.records.ProduceRoutes.NewHeader;
-import io.rowlock.http.api.records.ProduceRoutes.NewRecord;
 import io.rowlock.http.api.request.Call;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -28,7 +28,8 @@ final class RecentWrites {
     private final Map<Place, Long> checksums = new LinkedHashMap<>();
 
     /** Returns the results, with a failure for each record whose offset an earlier request has acknowledged for another. */
-    List<Result> check(Call call, ProducerToken token, int sequence, List<NewRecord> records, List<Result> results) {
+    List<Result> check(
+            Call call, ProducerToken token, int sequence, List<OutgoingRecord> records, List<Result> results) {
         String user = call.caller().principal().toString();
         List<Result> checked = new ArrayList<>(results);
         for (int i = 0; i < results.size(); i++) {
@@ -56,11 +57,11 @@ final class RecentWrites {
     }
 
     /** Covers the record as the client has sent it, before any encoding with a schema. */
-    private static long checksum(NewRecord record) {
+    private static long checksum(OutgoingRecord record) {
         CRC32C checksum = new CRC32C();
         add(checksum, record.key());
         add(checksum, record.value());
-        for (NewHeader header : record.headers()) {
+        for (RecordHeader header : record.headers()) {
             add(checksum, header.name().getBytes(UTF_8));
             add(checksum, header.value());
         }

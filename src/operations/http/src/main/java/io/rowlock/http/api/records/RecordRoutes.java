@@ -31,9 +31,9 @@ public final class RecordRoutes {
                         A page also ends after 8 MiB or 5 seconds, so only `more` tells whether it is the last.
                         """)
                 .parameters(Selection.PARAMETERS)
-                .parameters(PageReader.DIRECTION, PageReader.LIMIT)
+                .parameters(Selection.UNTIL, PageReader.DIRECTION, PageReader.LIMIT)
                 .large()
-                .returns(PageReader.RecordPage.class, "The records.", call -> new PageReader(call).read(json(call)));
+                .returns(PageReader.RecordPage.class, "The records.", call -> PageReader.read(call, json(call)));
         new ProduceRoutes(decoder, producers).register(api);
         api.get("/topics/{topic}/partitions/{partition}/records/{offset}", "getRecord", "Read one record")
                 .description(
@@ -66,7 +66,7 @@ public final class RecordRoutes {
         api.get("/topics/{topic}/search", "searchRecords", "Search records, with server-sent events")
                 .description("""
                         Scans from `from`, by default `earliest`, to the current end offsets, for at most 60 seconds.
-                        With `direction=backward`, the newest matches come first. It needs `q`, `where`, or both.
+                        The oldest matches come first, or with `direction=backward` the newest. It needs `q`, `where`, or both.
                         It also searches the JSON of keys and values that have a schema. Close the connection to cancel the search.
 
                         | event | data |
@@ -78,7 +78,7 @@ public final class RecordRoutes {
                         """)
                 .parameters(Selection.PARAMETERS)
                 .parameters(SearchQuery.PARAMETERS)
-                .parameters(PageReader.DIRECTION, Search.LIMIT)
+                .parameters(Selection.UNTIL, PageReader.DIRECTION, Search.LIMIT)
                 .streams(
                         searches,
                         List.of(Search.SearchProgress.class, RecordsEvent.class, Search.SearchEnd.class),

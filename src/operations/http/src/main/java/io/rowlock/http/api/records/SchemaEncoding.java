@@ -8,6 +8,7 @@ import io.rowlock.http.HttpProblem;
 import io.rowlock.http.api.request.Call;
 import io.rowlock.http.api.request.Problems;
 import io.rowlock.protocol.acl.AclOperation;
+import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /** Encodes the keys or the values of one produce request with the latest schema of a subject. */
@@ -19,6 +20,7 @@ final class SchemaEncoding {
     private final String part;
     private final RecordDecoder.@Nullable Encoder encoder;
     private final @Nullable String message;
+    private @Nullable Integer schemaId;
     private long bytes;
 
     /**
@@ -37,6 +39,14 @@ final class SchemaEncoding {
         this.message = message;
     }
 
+    /** Makes {@link #apply} fail with any other schema. Null accepts each. */
+    void requireSchema(@Nullable Integer id) {
+        if (id != null && encoder == null) {
+            throw Problems.invalid("The field " + part + "SchemaId needs the field " + part + "Subject.");
+        }
+        schemaId = id;
+    }
+
     /** Null stays null, as in Kafka's serializers. */
     byte @Nullable [] apply(int index, byte @Nullable [] json) {
         if (encoder == null || json == null) {
@@ -51,6 +61,10 @@ final class SchemaEncoding {
             encoded = encoder.encode(new String(json, UTF_8), message);
         } catch (HttpProblem mismatch) {
             throw new HttpProblem(mismatch.status(), "The field " + field + " is invalid. " + mismatch.detail());
+        }
+        if (schemaId != null && ByteBuffer.wrap(encoded).getInt(1) != schemaId) {
+            throw new HttpProblem(
+                    409, "The latest schema of the " + part + "s is no longer " + schemaId + ". Nothing was written.");
         }
         bytes += encoded.length;
         if (bytes > BYTES_MAX) {

@@ -45,7 +45,7 @@ final class Search implements EventSource {
     private final SearchQuery query;
     private final Selection selection;
     private final boolean backward;
-    private final SearchScan scan;
+    private final MergedScan scan;
     private final Map<Integer, Selection.Start> starts;
     private final Deadline deadline = Deadline.after(TIME_MAX);
     private Deadline nextProgress = Deadline.after(Duration.ZERO);
@@ -64,9 +64,7 @@ final class Search implements EventSource {
         backward = call.parameters().get(PageReader.DIRECTION).equals("backward");
         selection = new Selection(call, backward ? Position.LATEST : Position.EARLIEST);
         starts = selection.locate();
-        scan = backward
-                ? new BackwardScan(selection.scan(), starts)
-                : SearchScan.Forward.from(selection.scan(), starts);
+        scan = new MergedScan(selection.scan(), starts, backward);
     }
 
     private boolean isCancelled() {
@@ -80,12 +78,12 @@ final class Search implements EventSource {
             nextProgress = Deadline.after(PROGRESS_INTERVAL);
         }
         RecordChunk found = new RecordChunk();
-        boolean advanced = scan.poll(record -> check(record, found));
+        scan.poll(record -> check(record, found));
         if (!found.records().isEmpty()) {
             events.add("records", null, new RecordsEvent(json.list(found.records())));
         }
         if (scan.isActive() && matches < limit && !deadline.hasPassed()) {
-            return advanced ? Next.NOW : Next.LATER;
+            return Next.NOW;
         }
         Set<Integer> unavailable = selection.unlocated();
         unavailable.addAll(scan.unavailable());

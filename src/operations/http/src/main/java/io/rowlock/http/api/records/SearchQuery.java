@@ -27,7 +27,7 @@ final class SearchQuery {
     private static final Parameter<String> WHERE = Parameter.text(
             "where",
             "A condition on a field of the value's JSON, such as `customer.country=DE`. "
-                    + "The operators are `=`, `!=`, `<`, `<=`, `>`, `>=`, and `~` for a part of a text in any case.");
+                    + "The operators are `=`, `!=`, `<`, `<=`, `>`, `>=`, and `~` for a part of a text in any case. `&&` and `||` join conditions.");
     private static final Parameter<String> IN =
             Parameter.text("in", "A comma-separated list of `key`, `value` and `headers`. Default is all.");
     private static final Parameter<Boolean> REGEX =
@@ -54,7 +54,7 @@ final class SearchQuery {
     private final List<String> parts;
     private final boolean hasText;
     private final Predicate<String> matcher;
-    private final @Nullable FieldFilter field;
+    private final @Nullable FieldConditions field;
 
     /** @param cancelled checked during a regular expression's match, which is linear but can be slow in a large record */
     SearchQuery(Parameters parameters, RecordJson json, BooleanSupplier cancelled) {
@@ -65,9 +65,9 @@ final class SearchQuery {
             throw parameters.unexpected("in", String.join(",", parts), "a list of key, value and headers");
         }
         String where = parameters.find(WHERE);
-        field = where == null ? null : FieldFilter.parse(where);
+        field = where == null ? null : FieldConditions.parse(where);
         if (where != null && field == null) {
-            throw parameters.unexpected("where", where, FieldFilter.SYNTAX);
+            throw parameters.unexpected("where", where, FieldConditions.SYNTAX);
         }
         hasText = parameters.find(TEXT) != null;
         String query = Objects.requireNonNullElse(parameters.find(TEXT), "");

@@ -41,6 +41,8 @@ final class Selection {
             "cursor",
             CURSOR_LENGTH_MAX,
             "The cursor of an earlier response. It overrides `from` for the partitions that it covers.");
+    static final Parameter<Position> UNTIL = Parameter.of(
+            "until", Position.class, "The end in each partition, which is not included. Default is `latest`.");
     static final Parameter<String> ISOLATION = Parameter.choice(
                     "isolation",
                     "`read_committed` hides open and aborted transactions.",
@@ -58,6 +60,7 @@ final class Selection {
     private final RecordScanner scan;
     private final @Nullable List<Integer> indexes;
     private final Position from;
+    private final @Nullable Position until;
     private final Cursor cursor;
     private final Set<Integer> located = new HashSet<>();
 
@@ -69,6 +72,7 @@ final class Selection {
         session = call.bestEffort();
         indexes = indexes(parameters);
         from = Objects.requireNonNullElse(parameters.find(FROM), defaultStart);
+        until = parameters.find(UNTIL);
         scan = call.scanner(call.name("topic"), isCommitted(parameters));
         List<Topics.Partition> all = scan.partitions();
         if (Topics.select(call.name("topic"), all, indexes).size() > PARTITIONS_MAX) {
@@ -118,7 +122,20 @@ final class Selection {
 
     /** Finds the starts, and waits briefly for a leader change. */
     Map<Integer, Start> locate() {
-        return locate(scan.awaitRanges(unlocated()));
+        Map<Integer, Offsets.Range> ranges = scan.awaitRanges(unlocated());
+        return locate(until == null ? ranges : endAt(until, ranges));
+    }
+
+    /** Omits the partitions in which the end cannot be found. */
+    private Map<Integer, Offsets.Range> endAt(Position end, Map<Integer, Offsets.Range> ranges) {
+        Map<TopicPartition, Offsets.Range> whole = new LinkedHashMap<>();
+        ranges.forEach((index, range) -> whole.put(scan.partitions().get(index).id(), range));
+        Map<Integer, Offsets.Range> limited = new TreeMap<>();
+        end.within(session, scan.partitions(), whole)
+                .forEach((id, offset) -> limited.put(
+                        id.partition(),
+                        new Offsets.Range(Objects.requireNonNull(whole.get(id)).start(), offset)));
+        return limited;
     }
 
     /** Finds the starts in those partitions that have a range. A cursor's offset may be outside of the range. */

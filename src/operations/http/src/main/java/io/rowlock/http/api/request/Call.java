@@ -96,6 +96,11 @@ public final class Call {
         return session;
     }
 
+    /** Like {@link #session()}, for a request that the node may need longer for. */
+    public AdminSession session(Duration timeout) {
+        return new GatewaySession(gateway, caller, false, timeout);
+    }
+
     /** Sends a request to this node that the call may stop waiting for. Its timeout does not affect the call's other requests. */
     public <R extends ApiMessage> CompletionStage<R> sendDetached(ApiMessage request, Class<R> type) {
         return new GatewaySession(gateway, caller, false).sendAsync(gateway.nodeId(), request, type);

@@ -30,7 +30,11 @@ final class GatewaySession extends AdminSession {
 
     /** @param bestEffort whether to wait only briefly for other nodes, without retries */
     GatewaySession(RequestGateway gateway, Caller caller, boolean bestEffort) {
-        super(bestEffort ? BEST_EFFORT_TIMEOUT : TIMEOUT);
+        this(gateway, caller, bestEffort, bestEffort ? BEST_EFFORT_TIMEOUT : TIMEOUT);
+    }
+
+    GatewaySession(RequestGateway gateway, Caller caller, boolean bestEffort, Duration timeout) {
+        super(timeout);
         this.gateway = gateway;
         this.caller = caller;
         this.bestEffort = bestEffort;
@@ -42,7 +46,7 @@ final class GatewaySession extends AdminSession {
         if (retry != null && !retry.hasPassed()) {
             return CompletableFuture.failedFuture(new NodeUnavailableException(node, "it does not respond", null));
         }
-        Duration limit = node == gateway.nodeId() ? TIMEOUT : timeout();
+        Duration limit = bestEffort && node == gateway.nodeId() ? TIMEOUT : timeout();
         return gateway.send(node, caller, request, AdminRequest.highestVersion(request))
                 .thenApply(type::cast)
                 .toCompletableFuture()

@@ -5,6 +5,7 @@ import io.rowlock.http.api.request.Routes.Reply;
 import io.vertx.core.http.HttpMethod;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
@@ -86,6 +87,18 @@ public final class OperationBuilder {
             handler.accept(call);
             return new Reply(204, null);
         });
+    }
+
+    /** Responds with 204 if the handler returns nothing. Otherwise the work continues, and the status is 202. */
+    public <R extends Record> void returnsNothingOrPending(
+            String meaning, Class<R> type, String pendingMeaning, Function<Call, Optional<R>> handler) {
+        group.routes()
+                .add(
+                        build(new Response(204, meaning, null), new Response(202, pendingMeaning, type)),
+                        work,
+                        call -> handler.apply(call)
+                                .map(pending -> new Reply(202, pending))
+                                .orElseGet(() -> new Reply(204, null)));
     }
 
     /** @param opener runs on a worker. If it fails, the response is a problem instead of a stream */

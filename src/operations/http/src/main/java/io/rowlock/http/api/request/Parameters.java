@@ -77,6 +77,14 @@ public final class Parameters extends Values {
 
     /** Returns the items that {@code skip} and {@code limit} select. */
     public <T> Page<T> page(Collection<T> all) {
-        return new Page<>(all.stream().skip(get(SKIP)).limit(get(LIMIT)).toList(), all.size());
+        return new Page<>(all.stream().skip(skip()).limit(limit()).toList(), all.size());
+    }
+
+    public int skip() {
+        return get(SKIP);
+    }
+
+    public int limit() {
+        return get(LIMIT);
     }
 }

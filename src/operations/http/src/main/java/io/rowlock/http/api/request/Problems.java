@@ -48,6 +48,7 @@ public final class Problems {
             case TOPIC_ALREADY_EXISTS,
                     DUPLICATE_RESOURCE,
                     NON_EMPTY_GROUP,
+                    GROUP_SUBSCRIBED_TO_TOPIC,
                     UNKNOWN_MEMBER_ID,
                     UNRELEASED_INSTANCE_ID,
                     FENCED_INSTANCE_ID,

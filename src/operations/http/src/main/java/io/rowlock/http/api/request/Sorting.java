@@ -50,6 +50,10 @@ public final class Sorting<T> {
                 orders.keySet().toArray(String[]::new));
     }
 
+    public boolean isBy(Parameters parameters, String field) {
+        return field.equals(parameters.find(sort()));
+    }
+
     public boolean isRequested(Parameters parameters) {
         return parameters.find(sort()) != null;
     }

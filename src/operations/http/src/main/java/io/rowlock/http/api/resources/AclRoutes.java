@@ -23,6 +23,8 @@ public final class AclRoutes {
 
     private static final Parameter<String> PRINCIPAL =
             Parameter.text("principal", "Only the ACLs of exactly this principal.");
+    private static final Parameter<String> USER =
+            Parameter.text("user", "Only the ACLs that apply to the user with this name, including those of `User:*`.");
     private static final Parameter<ResourceType> RESOURCE_TYPE =
             Parameter.of("resourceType", ResourceType.class, "Only the ACLs for this type.");
 
@@ -39,7 +41,7 @@ public final class AclRoutes {
         api.get("/acls", "listAcls", "List the ACLs")
                 .description("`filter` applies to the principal and to the resource name.")
                 .parameters(Parameters.FILTERED)
-                .parameters(PRINCIPAL, RESOURCE_TYPE)
+                .parameters(PRINCIPAL, USER, RESOURCE_TYPE)
                 .returnsPage(AclEntry.class, "by principal and resource", AclRoutes::list);
         api.post("/acls", "createAcls", "Create ACLs")
                 .description("Values are trimmed. If an ACL cannot match any request, none is created.")
@@ -57,11 +59,13 @@ public final class AclRoutes {
     private static Page<AclEntry> list(Call call) {
         Predicate<String> filter = call.parameters().filter();
         String principal = call.parameters().find(PRINCIPAL);
+        String user = call.parameters().find(USER);
         ResourceType type = call.parameters().find(RESOURCE_TYPE);
         List<AclBinding> acls = Acls.find(
                 call.session(),
                 acl -> (filter.test(acl.principal()) || filter.test(acl.resourceName()))
                         && (principal == null || principal.equals(acl.principal()))
+                        && (user == null || List.of("User:" + user, "User:*").contains(acl.principal()))
                         && (type == null || type == acl.resourceType()));
         return call.parameters().page(acls).map(AclEntry::of);
     }

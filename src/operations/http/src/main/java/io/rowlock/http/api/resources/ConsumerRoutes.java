@@ -3,8 +3,10 @@ package io.rowlock.http.api.resources;
 import io.rowlock.admin.TopicConsumers;
 import io.rowlock.admin.Topics;
 import io.rowlock.admin.json.Schema;
+import io.rowlock.admin.result.Blocker;
 import io.rowlock.admin.result.TopicConsumer;
 import io.rowlock.http.api.request.Call;
+import io.rowlock.http.api.request.OperationGroup;
 import io.rowlock.http.api.request.Page;
 import io.rowlock.http.api.request.Parameters;
 import io.rowlock.http.api.request.Routes;
@@ -37,8 +39,14 @@ public final class ConsumerRoutes {
     private ConsumerRoutes() {}
 
     public static void register(Routes routes) {
-        routes.group("Topics")
-                .get("/topics/{topic}/consumers", "listTopicConsumers", "List a topic's consumers of all kinds")
+        OperationGroup api = routes.group("Topics");
+        api.get(
+                        "/topics/{topic}/blockers",
+                        "listTopicBlockers",
+                        "List the failing records and open transactions that a topic's consumers wait for")
+                .parameters(Parameters.PAGED)
+                .returnsPage(Blocker.class, "by consumer and partition", ConsumerRoutes::blockers);
+        api.get("/topics/{topic}/consumers", "listTopicConsumers", "List a topic's consumers of all kinds")
                 .description("""
                         Needs Describe on the topic, and lists the consumers whose group the user may describe.
                         If the consumers cannot be read, the list is empty and has a `warning`.
@@ -48,12 +56,22 @@ public final class ConsumerRoutes {
                 .returns(TopicConsumerPage.class, "A page, by name.", ConsumerRoutes::list);
     }
 
-    private static TopicConsumerPage list(Call call) {
-        String topic = call.name("topic");
-        Predicate<String> filter = call.parameters().filter();
+    private static TopicConsumers survey(Call call) {
         // This fails unless the topic exists, and the user may describe it.
-        Topics.of(call.session(), topic);
-        TopicConsumers found = TopicConsumers.of(call.session(), topic);
+        Topics.of(call.session(), call.name("topic"));
+        return TopicConsumers.of(call.session(), call.name("topic"));
+    }
+
+    private static Page<Blocker> blockers(Call call) {
+        TopicConsumers found = survey(call);
+        return call.parameters()
+                .page(Blocker.list(call.bestEffort(), found.consumers()))
+                .withWarning(found.warning());
+    }
+
+    private static TopicConsumerPage list(Call call) {
+        Predicate<String> filter = call.parameters().filter();
+        TopicConsumers found = survey(call);
         Page<TopicConsumer> page = ORDERS.page(
                 call.parameters(),
                 found.consumers().stream()

@@ -1,6 +1,7 @@
 package io.rowlock.http.api.resources;
 
 import io.rowlock.admin.TopicRestores;
+import io.rowlock.admin.Topics;
 import io.rowlock.admin.json.Input;
 import io.rowlock.admin.json.Schema;
 import io.rowlock.admin.result.DeletedTopic;
@@ -9,14 +10,22 @@ import io.rowlock.http.api.request.OperationGroup;
 import io.rowlock.http.api.request.Page;
 import io.rowlock.http.api.request.Parameters;
 import io.rowlock.http.api.request.Routes;
+import io.rowlock.protocol.message.RestoreTopicRequest;
+import io.rowlock.protocol.message.RestoreTopicResponse;
+import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** {@code /deleted-topics} and {@code /topic-restores}. */
 public final class DeletedTopicRoutes {
+    /** The node waits up to 20 s for the bucket. */
+    private static final Duration BUCKET_TIME = Duration.ofSeconds(25);
+
     record TopicRestore(
             String name,
+            @Schema("The id that the restored topic gets.") String id,
             boolean failed,
             long copiedBytes,
             long totalBytes,
@@ -34,6 +43,14 @@ public final class DeletedTopicRoutes {
             @Schema("Whether to delete a topic that has that name.") @Input @Nullable
             Boolean replace) {}
 
+    record RestorePreview(
+            @Schema("The time of the backup.") long savedAtMs,
+            @Schema("End offsets minus start offsets.") long records,
+            long sizeBytes,
+
+            @Schema("The last one names the former retention.")
+            List<String> warnings) {}
+
     private DeletedTopicRoutes() {}
 
     public static void register(Routes routes) {
@@ -50,10 +67,10 @@ public final class DeletedTopicRoutes {
                 .accepts(NewRestore.class)
                 .returnsNothing(
                         "The restore has started.",
-                        (call, body) -> TopicRestores.send(
-                                call.session(),
-                                TopicRestores.request(body.topic(), body.target(), body.id())
-                                        .setReplace(Objects.requireNonNullElse(body.replace(), false))));
+                        (call, body) -> TopicRestores.send(call.session(BUCKET_TIME), request(body)));
+        api.post("/deleted-topics/preview", "previewTopicRestore", "Check a restore, and change nothing")
+                .accepts(NewRestore.class)
+                .returns(200, RestorePreview.class, "What the restore brings back.", DeletedTopicRoutes::preview);
         api.delete("/topic-restores/{topic}", "cancelTopicRestore", "Stop a running restore, or forget a failed one")
                 .returnsNothing(
                         "The restore is removed.",
@@ -63,10 +80,29 @@ public final class DeletedTopicRoutes {
                                         .setCancel(true)));
     }
 
+    private static RestoreTopicRequest request(NewRestore body) {
+        return TopicRestores.request(body.topic(), body.target(), body.id())
+                .setReplace(Objects.requireNonNullElse(body.replace(), false));
+    }
+
+    private static RestorePreview preview(Call call, NewRestore body) {
+        RestoreTopicResponse plan =
+                TopicRestores.send(call.session(BUCKET_TIME), request(body).setValidateOnly(true));
+        return new RestorePreview(
+                plan.savedAtMs(),
+                plan.partitions().stream()
+                        .mapToLong(each -> each.endOffset() - each.startOffset())
+                        .sum(),
+                plan.partitions().stream()
+                        .mapToLong(RestoreTopicResponse.RestoredPartition::bytes)
+                        .sum(),
+                plan.warnings());
+    }
+
     private static Page<DeletedTopic> list(Call call) {
         Predicate<String> wanted = call.parameters().filter();
         return call.parameters()
-                .page(DeletedTopic.list(call.session()).stream()
+                .page(DeletedTopic.list(call.session(BUCKET_TIME)).stream()
                         .filter(each -> wanted.test(each.name()))
                         .toList());
     }
@@ -76,6 +112,7 @@ public final class DeletedTopicRoutes {
                 .page(TopicRestores.list(call.session(), true).restores())
                 .map(each -> new TopicRestore(
                         each.name(),
+                        Topics.idText(each.topicId()),
                         each.failed(),
                         each.copiedBytes(),
                         each.totalBytes(),

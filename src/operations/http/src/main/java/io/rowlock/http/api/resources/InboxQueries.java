@@ -1,7 +1,5 @@
 package io.rowlock.http.api.resources;
 
-import static io.rowlock.http.api.resources.OutboxQueries.visibleRows;
-
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.rowlock.admin.json.Int64;
 import io.rowlock.admin.json.Schema;
@@ -12,7 +10,6 @@ import io.rowlock.http.api.request.Parameter;
 import io.rowlock.http.api.resources.OutboxQueries.RowContent;
 import io.rowlock.protocol.acl.AclOperation;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.HashMap;
@@ -89,15 +86,21 @@ record InboxQueries(OutboxQueries database) {
 
     Page<InboxKey> failedKeys(Call call) {
         return database.use(call, connection -> {
-            Page<Long> ids =
-                    call.parameters().page(findMatching(call, connection)).map(Match::id);
+            VisibleRows<Match> matches = findMatching(call, connection);
+            Page<Long> ids = call.parameters()
+                    .page(matches.rows())
+                    .map(Match::id)
+                    .withWarning(matches.warning(
+                            "key",
+                            call.parameters().find(FILTER) != null
+                                    || call.parameters().find(INBOX) != null));
             if (ids.items().isEmpty()) {
-                return new Page<>(List.of(), ids.total());
+                return ids.withItems(List.of());
             }
             int bytes = OutboxQueries.CONTENT_BYTES + 1;
             Object array = connection.createArrayOf("bigint", ids.items().toArray());
-            return new Page<>(
-                    visibleRows(call, connection, KEYS, row -> key(call, row), bytes, bytes, array), ids.total());
+            return ids.withItems(VisibleRows.read(call, connection, KEYS, row -> key(call, row), bytes, bytes, array)
+                    .rows());
         });
     }
 
@@ -117,11 +120,11 @@ record InboxQueries(OutboxQueries database) {
     }
 
     /** Returns the failed keys that the parameters select. A database with older SQL has no inboxes, and no text has a NUL. */
-    private static List<Match> findMatching(Call call, Connection connection) throws SQLException {
+    private static VisibleRows<Match> findMatching(Call call, Connection connection) throws SQLException {
         String part = Objects.requireNonNullElse(call.parameters().find(FILTER), "");
         String inbox = Objects.requireNonNullElse(call.parameters().find(INBOX), "");
         if ((part + inbox).indexOf('\0') >= 0) {
-            return List.of();
+            return new VisibleRows<>(List.of(), 0, false);
         }
         Map<String, Boolean> readable = new HashMap<>();
         OutboxQueries.Sql<ResultSet, Match> match = row -> new Match(
@@ -130,15 +133,19 @@ record InboxQueries(OutboxQueries database) {
                 readable.computeIfAbsent(row.getString("topic"), topic -> call.may(AclOperation.READ, topic)),
                 row.getBoolean("name_matches"));
         // A match in a key or an error would reveal that content to a user who may not read it.
-        return visibleRows(call, connection, MATCHING, match, part, inbox, OutboxQueries.ROWS_MAX).stream()
-                .filter(each -> each.nameMatches() || each.readable())
-                .toList();
+        VisibleRows<Match> found = VisibleRows.read(call, connection, MATCHING, match, part, inbox, VisibleRows.LIMIT);
+        return new VisibleRows<>(
+                found.rows().stream()
+                        .filter(each -> each.nameMatches() || each.readable())
+                        .toList(),
+                found.hidden(),
+                found.isCut());
     }
 
     RetriedKeys retryAll(Call call) {
         call.requireAlterCluster();
         return database.use(call, connection -> {
-            List<Long> ids = findMatching(call, connection).stream()
+            List<Long> ids = findMatching(call, connection).rows().stream()
                     .filter(each -> each.readable() && each.postponed())
                     .map(Match::id)
                     .toList();
@@ -146,7 +153,8 @@ record InboxQueries(OutboxQueries database) {
             int retried = 0;
             try {
                 for (int start = 0; start < end; start += RETRIES_PER_STATEMENT) {
-                    retried += retryBatch(connection, ids.subList(start, Math.min(end, start + RETRIES_PER_STATEMENT)));
+                    retried += OutboxQueries.count(
+                            connection, RETRY, ids.subList(start, Math.min(end, start + RETRIES_PER_STATEMENT)));
                 }
             } finally {
                 LOG.log(
@@ -160,16 +168,6 @@ record InboxQueries(OutboxQueries database) {
         });
     }
 
-    private static int retryBatch(Connection connection, List<Long> ids) throws SQLException {
-        try (PreparedStatement statement = connection.prepareStatement(RETRY)) {
-            statement.setQueryTimeout(OutboxQueries.TIMEOUT_SECONDS);
-            statement.setArray(1, connection.createArrayOf("bigint", ids.toArray()));
-            try (ResultSet result = statement.executeQuery()) {
-                return result.next() ? result.getInt(1) : 0;
-            }
-        }
-    }
-
     void retry(Call call, long id) {
         resolve(call, id, "retry_inbox_record", "retried");
     }
@@ -181,7 +179,8 @@ record InboxQueries(OutboxQueries database) {
     private void resolve(Call call, long id, String function, String outcome) {
         call.requireAlterCluster();
         boolean existed = database.use(call, connection -> {
-            List<String> topics = visibleRows(call, connection, FAILED_TOPIC, row -> row.getString("topic"), id);
+            List<String> topics = VisibleRows.read(call, connection, FAILED_TOPIC, row -> row.getString("topic"), id)
+                    .rows();
             if (topics.isEmpty()) {
                 return false;
             }

@@ -67,7 +67,13 @@ public final class OutboxRoutes {
         api.get("/outboxes/{outbox}/parked", "listParkedRows", "List the rows that the relay cannot write")
                 .description(rights + " Covers the first 100,000 rows.")
                 .parameters(Parameters.PAGED)
+                .parameters(OutboxQueries.PARKED_FILTER)
                 .returnsPage(OutboxQueries.ParkedRow.class, "by id", queries::parked);
+        api.post("/outboxes/{outbox}/parked/retry", "retryParkedRows", "Return all parked rows to the outbox")
+                .description(
+                        "Needs Alter on the cluster, and retries up to 10,000 rows of the topics that the user may write.")
+                .parameters(OutboxQueries.PARKED_FILTER)
+                .returns(OutboxQueries.RetriedRows.class, "The rows wait for the relay.", queries::retryAll);
         String changeRights = "Needs Alter on the cluster, and Write on the row's topic.";
         api.post("/outboxes/{outbox}/parked/{row}/retry", "retryParkedRow", "Return a parked row to the outbox")
                 .description(changeRights + " If the cause remains, the relay parks the row again.")
@@ -82,7 +88,7 @@ public final class OutboxRoutes {
                         "The row is deleted.",
                         call -> queries.discard(call, call.parameters().get(ROW)));
         api.get("/outboxes/{outbox}/scheduled", "listScheduledRecords", "List the scheduled records that are pending")
-                .description(rights + " Without an id, it covers the 10,000 records that are due first.")
+                .description(rights + " Without an id, it covers the 100,000 records that are due first.")
                 .parameters(Parameters.PAGED)
                 .parameters(WANTED_ID)
                 .returnsPage(

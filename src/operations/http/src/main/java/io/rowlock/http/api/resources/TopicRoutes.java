@@ -19,6 +19,7 @@ import io.rowlock.http.api.request.Page;
 import io.rowlock.http.api.request.Parameters;
 import io.rowlock.http.api.request.Routes;
 import io.rowlock.http.api.request.Sorting;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -30,6 +31,13 @@ import org.jspecify.annotations.Nullable;
 public final class TopicRoutes {
 
     private static final int CLUSTER_DEFAULT = -1;
+
+    /** The node waits up to 10 s for a topic's last upload, and only then knows what it waits for. */
+    private static final Duration DELETION_TIME = Duration.ofSeconds(25);
+
+    record PendingDeletion(
+            @Schema("What the deletion waits for, and how to end the wait.")
+            String detail) {}
 
     record NewTopic(
             @Input(required = true, notEmpty = true) String name,
@@ -86,8 +94,12 @@ public final class TopicRoutes {
         api.get("/topics/{topic}", "getTopic", "Describe a topic")
                 .returns(TopicSummary.class, "The topic.", TopicRoutes::describe);
         api.delete("/topics/{topic}", "deleteTopic", "Delete a topic and its records")
-                .returnsNothing(
-                        "The topic is deleted.", call -> TopicChanges.delete(call.session(), call.name("topic")));
+                .returnsNothingOrPending(
+                        "The topic is deleted.",
+                        PendingDeletion.class,
+                        "The topic accepts no records, and is deleted once its last records are in the bucket.",
+                        call -> TopicChanges.delete(call.session(DELETION_TIME), call.name("topic"))
+                                .map(PendingDeletion::new));
         api.get("/topics/{topic}/partitions", "listPartitions", "List a topic's partitions, with offsets and sizes")
                 .parameters(Parameters.PAGED)
                 .parameters(PARTITION_ORDERS.parameters())
@@ -100,8 +112,8 @@ public final class TopicRoutes {
                                 TopicChanges.addPartitions(call.session(), call.name("topic"), body.count(), false));
         api.put("/topics/{topic}/replication-factor", "setReplicationFactor", "Change the replication factor")
                 .description("""
-                        Starts the reassignments, which complete by themselves. Repeat the request until no partition is left: the last
-                        one removes the throttle. Needs Describe, DescribeConfigs, Alter and AlterConfigs on the cluster.
+                        Starts the reassignments, which complete by themselves. Repeat the request to follow them.
+                        Needs Describe, DescribeConfigs and Alter on the cluster.
                         """)
                 .accepts(ReplicationFactor.class)
                 .returns(200, ReplicationProgress.class, "What is left to do.", TopicRoutes::setFactor);

@@ -18,7 +18,7 @@ class FieldFilterTest {
              "trace.id": "t:1", "day": "2026-03-01"}""";
 
     private static boolean matches(String condition, String document) {
-        return Objects.requireNonNull(FieldFilter.parse(condition)).matches(document.getBytes(UTF_8));
+        return Objects.requireNonNull(FieldConditions.parse(condition)).matches(document.getBytes(UTF_8));
     }
 
     @ParameterizedTest
@@ -46,6 +46,14 @@ class FieldFilterTest {
             trace.id=t:1           | true
             day>=2026-02-28        | true
             missing!=1             | false
+            total>12 && total<13   | true
+            total>9&&total<10      | false
+            total>9 AND gift=true  | false
+            'gift=true || total>9' | true
+            a=1 or total>9 and b=2 | false
+            status="A && total>9"  | false
+            status!=this and that  | true
+            status!=YQ==           | true
             """)
     void comparesAField(String condition, boolean expected) {
         assertThat(matches(condition, ORDER)).isEqualTo(expected);
@@ -60,8 +68,24 @@ class FieldFilterTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "status", "=PAID", "status=", "status!PAID"})
-    void rejectsAnIncompleteCondition(String condition) {
-        assertThat(FieldFilter.parse(condition)).isNull();
+    @ValueSource(
+            strings = {
+                "",
+                "status",
+                "=PAID",
+                "status=",
+                "status!PAID",
+                "a=1 &&",
+                "1<total<9",
+                "total>1, total<9",
+                "total>1 & total<9",
+                "a=1 b=2",
+                "a=>1",
+                "a<>1",
+                "(a=1 && b=2) || c=3",
+                "\"a\": 1, \"b\": 2"
+            })
+    void rejectsAnIncompleteOrUnclearCondition(String condition) {
+        assertThat(FieldConditions.parse(condition)).isNull();
     }
 }
