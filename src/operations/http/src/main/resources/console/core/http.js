@@ -84,5 +84,9 @@ export async function get(url, signal) {
  */
 export async function send(method, url, body) {
   const content = body ? { headers: { 'Content-Type': 'application/json' }, body: JSON.stringify(body) } : {}
-  return readJson(await open(url, { method, ...content }))
+  try {
+    return await readJson(await open(url, { method, ...content }))
+  } catch (error) {
+    throw error instanceof Problem && error.status === 0 ? new Problem(0, `${error.message} The request may have taken effect.`) : error
+  }
 }

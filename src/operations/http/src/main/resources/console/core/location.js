@@ -51,6 +51,8 @@ export function changeQuery(changes, { replace = false } = {}) {
 /** Links to the pages of named things. */
 export const linkTo = {
   topic: (/** @type {string} */ name, tab = 'records') => path`#/topics/${name}/${tab}`,
+  record: (/** @type {string} */ topic, /** @type {number} */ partition, /** @type {string} */ offset, uncommitted = false) =>
+    withQuery(path`#/topics/${topic}/records`, { start: 'offset', offset, partitions: partition, uncommitted, only: true }),
   group: (/** @type {string} */ id, tab = 'offsets') => path`#/groups/${id}/${tab}`,
   client: (/** @type {string} */ id) => path`#/clients/${id}`,
   outbox: (/** @type {string} */ name, tab = 'backlog') => path`#/outboxes/${name}/${tab}`,

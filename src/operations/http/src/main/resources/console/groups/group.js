@@ -11,6 +11,7 @@ import { button, notice, pageHeader, rowButton, shortList, stats, tabs } from '.
 import { settingsTab } from '../ui/settings.js'
 import { loaded } from '../ui/states.js'
 import { sorting } from '../ui/table.js'
+import { blockerNotices } from './blockers.js'
 import { beyondEndBadge, groupState, timeLag } from './list.js'
 import { resetOffsets } from './reset.js'
 
@@ -33,6 +34,7 @@ export function groupPage(scope, id) {
   const route = path`/groups/${id}`
   /** @type {GroupResource} */
   const group = scope.resource(() => api(route, { timeLag: true }))
+  const blockers = blockerNotices(scope, route)
   const tabName = () => segments()[2] ?? 'offsets'
   const tab = scope.switching(tabName, inner => {
     if (tabName() === 'members') return membersTab(inner, route)
@@ -50,6 +52,7 @@ export function groupPage(scope, id) {
     })}
     ${loaded(group, value => html`
       ${value.partitionsBeyondEnd ? notice('bad', BEYOND_END) : nothing}
+      ${blockers()}
       ${stats({
         State: groupState(value),
         Type: words(value.type),
@@ -85,7 +88,10 @@ function offsetsTab(scope, id, group) {
       ['Lag', partitionLag, 'number lead', 'lag'],
       ['Time lag', timeLag, 'number', 'lagMs'],
       ['Assigned to', each => html`<span class="muted">${each.members.length ? shortList(each.members, 1) : 'No member'}</span>`, 'name minor'],
-      ['Actions', each => rowButton('Reset', `${each.topic}, partition ${each.partition}`, () => resetOffsets(id, group, each)), 'actions'],
+      ['Actions', each => [
+        rowButton('Reset', `${each.topic}, partition ${each.partition}`, () => resetOffsets(id, group, each)),
+        each.offset === null ? nothing : rowButton('Delete', `the offsets of ${each.topic}`, () => deleteOffsets(id, each.topic)),
+      ], 'actions'],
     ],
   })
 }
@@ -108,6 +114,26 @@ function membersTab(scope, route) {
       ['Host', member => member.host.replace(/^\//, ''), 'mono'],
       ['Assignment', member => (member.assignment.length ? partitionLinks(member.assignment) : 'None'), 'name'],
     ],
+  })
+}
+
+/**
+ * @param {string} id
+ * @param {string} topic
+ */
+function deleteOffsets(id, topic) {
+  confirmAction({
+    title: `Delete all offsets of ${id} in ${topic}?`,
+    consequence: html`
+      <p>
+        This deletes the group's offsets in <strong>every partition</strong> of ${topic}, and retention no longer waits for the group there.
+        Its offsets in other topics stay. You cannot undo it.
+      </p>`,
+    label: 'Delete offsets',
+    async run() {
+      await send('DELETE', api(path`/groups/${id}/offsets/${topic}`))
+      return `Deleted the offsets of ${id} in ${topic}.`
+    },
   })
 }
 

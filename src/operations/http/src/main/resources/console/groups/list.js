@@ -44,7 +44,7 @@ export function groupsPage(scope) {
       label: 'Groups',
       key: group => group.id,
       toolbar: [filterField('Filter groups'), filterChoice('Type', 'type', TYPES)],
-      empty: ['No groups', 'A group appears when a consumer joins it, or commits an offset.'],
+      empty: ['No groups', 'A group appears when a consumer joins it, or commits an offset. A user sees only the groups that the ACLs allow.'],
       columns: GROUP_COLUMNS,
     })}`
 }

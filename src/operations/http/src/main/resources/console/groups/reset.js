@@ -10,6 +10,7 @@ import { notice } from '../ui/page.js'
 import { table } from '../ui/table.js'
 
 const MAX_LISTED = 200
+const MAX_PER_REQUEST = 1000
 const TARGETS = { earliest: 'Earliest offset', latest: 'Latest offset', time: 'A time', offset: 'An offset', shift: 'Shift by' }
 
 /**
@@ -22,15 +23,15 @@ export function resetOffsets(id, group, initial) {
   let changes
   let edits = 0
 
-  /** @type {(fields: import('../ui/fields.js').Fields, dryRun: boolean) => Promise<Api<'OffsetChanges'>>} */
-  const request = (fields, dryRun) => send('POST', api(path`/groups/${id}/reset-offsets`), { ...requestBody(fields), dryRun })
+  /** @type {(body: object) => Promise<Api<'OffsetChanges'>>} */
+  const request = body => send('POST', api(path`/groups/${id}/reset-offsets`), body)
 
   /** @type {import('../ui/dialog.js').Action} */
   const preview = {
     label: 'Preview',
     async run(fields) {
       const editsBefore = edits
-      const { items } = await request(fields, true)
+      const { items } = await request({ ...requestBody(fields), dryRun: true })
       if (edits === editsBefore) changes = items
       return undefined
     },
@@ -40,7 +41,14 @@ export function resetOffsets(id, group, initial) {
   const apply = {
     label: 'Reset offsets',
     danger: true,
-    run: async fields => `Reset ${plural((await request(fields, false)).items.length, 'offset')} of group ${id}.`,
+    async run() {
+      const offsets = (changes ?? []).map(({ topic, partition, newOffset }) => ({ topic, partition, offset: newOffset }))
+      const applied = []
+      for (let start = 0; start < offsets.length; start += MAX_PER_REQUEST) {
+        applied.push(...(await request({ offsets: offsets.slice(start, start + MAX_PER_REQUEST) })).items)
+      }
+      return `Reset ${plural(applied.length, 'offset')} of group ${id}. It reads ${count(moved(applied, -1))} again, and skips ${count(moved(applied, 1))}.`
+    },
   }
 
   openDialog({
@@ -75,20 +83,23 @@ function requestBody({ topic, partitions, target, time, offset, shift }) {
   }
 }
 
+/**
+ * @param {Api<'OffsetChange'>[]} changes
+ * @param {1 | -1} sign 1 for the skipped records, and -1 for those that are read again
+ */
+const moved = (changes, sign) => changes.reduce((total, change) => total + Math.max(0, sign * change.skipped), 0)
+
 /** @param {Api<'OffsetChange'>} change */
-const movement = ({ oldOffset, newOffset }) => Number(BigInt(newOffset) - BigInt(oldOffset ?? newOffset))
+function effect({ skipped, oldOffset, newOffset }) {
+  if (skipped === 0) return html`<span class="muted">${oldOffset === newOffset ? 'Unchanged' : 'New offset'}</span>`
+  return skipped < 0 ? `Reads ${count(-skipped)} again` : html`<span class="warning">Skips ${count(skipped)}</span>`
+}
 
 /** @param {Api<'OffsetChange'>[]} changes */
 function changeTable(changes) {
-  const sum = (/** @type {number} */ sign) => changes.reduce((total, change) => total + Math.max(0, sign * movement(change)), 0)
-  const effect = (/** @type {Api<'OffsetChange'>} */ change) => {
-    const moved = movement(change)
-    if (moved === 0) return html`<span class="muted">${change.oldOffset === null ? 'New offset' : 'Unchanged'}</span>`
-    return moved < 0 ? `Reads ${count(-moved)} again` : html`<span class="warning">Skips ${count(moved)}</span>`
-  }
   return html`
     <p role="status">
-      The group reads <strong>${plural(sum(-1), 'record')}</strong> again and skips <strong>${plural(sum(1), 'record')}</strong>,
+      The group reads <strong>${plural(moved(changes, -1), 'record')}</strong> again and skips <strong>${plural(moved(changes, 1), 'record')}</strong>,
       in ${plural(changes.length, 'partition')}. ${changes.length > MAX_LISTED ? `The table has the first ${MAX_LISTED}.` : nothing}
     </p>
     <div class="card">${table({

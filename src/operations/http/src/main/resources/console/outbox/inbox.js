@@ -2,12 +2,12 @@
 
 import { count, plural, timestamp } from '../core/format.js'
 import { api, send } from '../core/http.js'
-import { changeQuery, currentQuery, path } from '../core/location.js'
+import { currentQuery, path } from '../core/location.js'
 import { html, nothing } from '../core/render.js'
 import { confirmAction } from '../ui/dialog.js'
-import { filteredPaging, filterField, pagedList } from '../ui/list.js'
+import { filteredPaging, filterField, pagedList, scopeNote } from '../ui/list.js'
 import { badge, button, rowButton } from '../ui/page.js'
-import { content } from './content.js'
+import { content, CONTENT_COLUMNS, contentFacts } from './content.js'
 
 /**
  * @param {import('../core/scope.js').Scope} scope
@@ -22,7 +22,7 @@ export function inboxTab(scope, name) {
     key: first => first.id,
     toolbar: [
       filterField('Filter by inbox, key or error'),
-      onlyInbox(currentQuery().inbox),
+      scopeNote('inbox', 'Only the inbox', 'Show all inboxes'),
       html`<span class="grow"></span>`,
       button('Retry all', () => retryAll(name), { unavailable: !keys.value?.total }),
     ],
@@ -30,8 +30,7 @@ export function inboxTab(scope, name) {
     empty: ['No waiting or held keys', 'A key of an inbox appears here after a worker has failed on its first record.'],
     columns: [
       ['Inbox', first => first.inbox, 'name'],
-      ['Key', first => content(first.key), 'content'],
-      ['Value', first => content(first.value), 'content'],
+      ...CONTENT_COLUMNS,
       ['Records', first => count(first.records), 'number'],
       ['Attempts', first => count(first.attempts), 'number'],
       ['Next attempt', first => first.dueMs === null ? badge('Held', 'bad') : timestamp(first.dueMs), 'nowrap'],
@@ -43,10 +42,6 @@ export function inboxTab(scope, name) {
     detail: first => html`<pre><span class="muted">Last error:</span> ${first.lastError ?? content(undefined)}</pre>`,
   })
 }
-
-/** @param {string | undefined} inbox */
-const onlyInbox = inbox =>
-  inbox ? html`<span>Only the inbox <strong>${inbox}</strong></span>${button('Show all inboxes', () => changeQuery({ inbox: null, page: null }), { kind: 'small quiet' })}` : nothing
 
 /** @param {string} outbox */
 function retryAll(outbox) {
@@ -87,10 +82,11 @@ function retryRecord(outbox, { id }) {
  * @param {string} outbox
  * @param {Api<'InboxKey'>} first
  */
-function discardRecord(outbox, { id, topic, partition, offset }) {
+function discardRecord(outbox, first) {
+  const { id, topic, partition, offset } = first
   confirmAction({
     title: `Discard record ${id}?`,
-    consequence: html`<p>No worker processes offset ${offset} of ${topic}-${partition}, and its key continues without it. You cannot undo it.</p>`,
+    consequence: html`${contentFacts(first)}<p>No worker processes offset ${offset} of ${topic}-${partition}, and its key continues without it. You cannot undo it.</p>`,
     label: 'Discard',
     async run() {
       await send('DELETE', api(path`/outboxes/${outbox}/inbox-keys/${id}`))

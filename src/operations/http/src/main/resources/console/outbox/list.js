@@ -7,6 +7,12 @@ import { html } from '../core/render.js'
 import { pagedList, paging } from '../ui/list.js'
 import { alarming, badge, pageHeader } from '../ui/page.js'
 
+/** The relay counts no further. */
+const MAX_COUNT = 100_000
+
+/** @param {number | null} rows */
+const more = rows => (rows !== null && rows >= MAX_COUNT ? ' or more' : '')
+
 /** @param {import('../core/scope.js').Scope} scope */
 export function outboxesPage(scope) {
   /** @type {import('../ui/list.js').PageResource<Api<'Outbox'>>} */
@@ -21,9 +27,9 @@ export function outboxesPage(scope) {
       columns: [
         ['Outbox', outbox => html`<a href=${linkTo.outbox(outbox.name)}>${outbox.name}</a>`, 'name'],
         ['Relay', relay],
-        ['Waiting rows', outbox => count(outbox.backlogRecords), 'number'],
+        ['Waiting rows', ({ backlogRecords }) => [count(backlogRecords), more(backlogRecords)], 'number'],
         ['Oldest row', outbox => duration(outbox.backlogRecords ? outbox.backlogAgeMs : null), 'number'],
-        ['Parked rows', ({ name, parkedRecords }) => html`<a href=${linkTo.outbox(name, 'parked')}>${alarming(parkedRecords, 'warning')}</a>`, 'number lead'],
+        ['Parked rows', ({ name, parkedRecords }) => html`<a href=${linkTo.outbox(name, 'parked')}>${alarming(parkedRecords, 'warning')}${more(parkedRecords)}</a>`, 'number lead'],
       ],
     })}`
 }

@@ -7,7 +7,7 @@ import { html, nothing } from '../core/render.js'
 import { confirmAction } from '../ui/dialog.js'
 import { filterField, pagedList, paging } from '../ui/list.js'
 import { rowButton } from '../ui/page.js'
-import { content } from './content.js'
+import { CONTENT_COLUMNS, contentFacts } from './content.js'
 
 /**
  * @param {import('../core/scope.js').Scope} scope
@@ -27,8 +27,7 @@ export function scheduledTab(scope, name) {
       ['Due', record => timestamp(record.dueMs), 'nowrap'],
       ['Topic', record => html`${record.topic}${record.partition === null ? nothing : `, partition ${record.partition}`}`, 'name'],
       ['Role', record => record.role, 'minor'],
-      ['Key', record => content(record.key), 'content'],
-      ['Value', record => content(record.value), 'content'],
+      ...CONTENT_COLUMNS,
       ['Actions', record => rowButton('Cancel', record.id, () => cancelRecord(name, record)), 'actions lead'],
     ],
   })
@@ -38,10 +37,11 @@ export function scheduledTab(scope, name) {
  * @param {string} outbox
  * @param {Api<'ScheduledRecord'>} record
  */
-function cancelRecord(outbox, { id, topic }) {
+function cancelRecord(outbox, record) {
+  const { id, topic } = record
   confirmAction({
     title: `Cancel ${id}?`,
-    consequence: html`<p>This deletes the record, so it never reaches ${topic}. You cannot undo it.</p>`,
+    consequence: html`${contentFacts(record)}<p>This deletes the record, so it never reaches ${topic}. You cannot undo it.</p>`,
     label: 'Delete record',
     async run() {
       await send('DELETE', api(path`/outboxes/${outbox}/scheduled`, { id }))

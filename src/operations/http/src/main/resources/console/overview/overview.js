@@ -4,6 +4,7 @@ import { bytes, count, duration, timestamp, words } from '../core/format.js'
 import { api } from '../core/http.js'
 import { html, nothing } from '../core/render.js'
 import { GROUP_COLUMNS } from '../groups/list.js'
+import { gapsOf } from '../ui/list.js'
 import { alarming, badge, card, facts, notice, pageHeader, stats } from '../ui/page.js'
 import { emptyState, loaded } from '../ui/states.js'
 import { table } from '../ui/table.js'
@@ -52,7 +53,7 @@ export function overviewPage(scope) {
         ${cluster.error ? nothing : attention(each.attention)}
         ${figures(each)}
         ${traffic()}
-        ${card('Highest lag', loaded(groups, ({ items }) => lagTable(items)), html`<a href="#/groups?sort=lag&descending=true">All groups</a>`)}
+        ${card('Highest lag', loaded(groups, lagTable), html`<a href="#/groups?sort=lag&descending=true">All groups</a>`)}
         ${card('Nodes', nodeTable(each.nodes), html`<a href="#/balancer">Balancer</a>`)}
         ${each.backup ? card('Backup', html`<div class="card-body">${backupFacts(each.backup)}</div>`) : nothing}`)}`
   }
@@ -104,11 +105,13 @@ const backupFacts = ({ location, manifest, recoverableAtMs, ageMs, bytes: size, 
     Problem: problem ?? 'None',
   })
 
-/** @param {Api<'Group'>[]} groups */
+/** @param {import('../ui/list.js').Page<Api<'Group'>>} groups */
 function lagTable(groups) {
-  const rows = groups.filter(group => group.lag !== 0 || group.partitionsBeyondEnd)
-  if (!rows.length) return emptyState('No lag', 'No group is behind the end of its topics.')
-  return table({ label: 'Highest lag', rows, key: group => group.id, columns: GROUP_COLUMNS.map(([heading, cell, kind]) => [heading, cell, kind]) })
+  const rows = groups.items.filter(group => group.lag !== 0 || group.partitionsBeyondEnd)
+  const gaps = gapsOf(groups)
+  if (!rows.length && !gaps.length) return emptyState('No lag', 'No group that you may see is behind the end of its topics.')
+  const columns = GROUP_COLUMNS.map(([heading, cell, kind]) => /** @type {(typeof GROUP_COLUMNS)[number]} */ ([heading, cell, kind]))
+  return [gaps, rows.length ? table({ label: 'Highest lag', rows, key: group => group.id, columns }) : nothing]
 }
 
 /** @param {Api<'Node'>[]} nodes */

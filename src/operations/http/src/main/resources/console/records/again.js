@@ -1,9 +1,8 @@
 // The dialog that produces a copy of a record.
 
-import { api, send } from '../core/http.js'
-import { path } from '../core/location.js'
 import { html } from '../core/render.js'
 import { closeDialogs, openDialog } from '../ui/dialog.js'
+import { idempotentWriter, producedAt } from './writer.js'
 
 /**
  * The stored bytes. Decoded content would be encoded with the latest schema instead of the record's own.
@@ -16,6 +15,7 @@ const stored = content => content && (content.text === undefined ? { base64: con
  * @param {Api<'Record'>} record must not be truncated
  */
 export function produceAgain(topic, { partition, offset, key, value, headers }) {
+  const write = idempotentWriter(topic)
   openDialog({
     title: 'Produce this record again?',
     body: () => html`
@@ -33,10 +33,9 @@ export function produceAgain(topic, { partition, offset, key, value, headers }) 
           value: stored(value),
           headers: headers.map(header => ({ name: header.name, value: stored(header.value) })),
         }
-        /** @type {Api<'ProduceResults'>} */
-        const { items } = await send('POST', api(path`/topics/${topic}/records`), { records: [copy] })
+        const results = await write({ records: [copy] })
         closeDialogs()
-        return `Produced to partition ${partition} at offset ${items[0].offset}.`
+        return producedAt(results)
       },
     },
   })

@@ -4,7 +4,7 @@ import { copyText } from '../core/clipboard.js'
 import { download } from '../core/download.js'
 import { bytes, timestamp } from '../core/format.js'
 import { api, messageOf } from '../core/http.js'
-import { linkTo, path, withQuery } from '../core/location.js'
+import { currentQuery, linkTo, path } from '../core/location.js'
 import { html, nothing, redraw } from '../core/render.js'
 import { openDialog } from '../ui/dialog.js'
 import { button, facts, notice } from '../ui/page.js'
@@ -84,7 +84,7 @@ function recordView(topic, record, formats, copy) {
   return html`
     ${facts({
       Record: html`
-        ${recordLink(topic, record.partition, record.offset)}
+        ${recordLink(topic, record.partition, record.offset, Boolean(currentQuery().uncommitted))}
         ${record.truncated ? nothing : button('Produce again', () => produceAgain(topic, record), { kind: 'small' })}`,
       Time: html`${record.timestamp === '-1' ? 'None' : timestamp(Number(record.timestamp))}
         <span class="muted">(${record.timestamp}, ${record.timestampType})</span>`,
@@ -114,10 +114,11 @@ const headerValue = value => (value?.size && Object.keys(formatsOf(value))[0] !=
  * @param {string} topic
  * @param {number | null} partition
  * @param {string | null} offset
+ * @param {boolean} [uncommitted]
  */
-function recordLink(topic, partition, offset) {
+function recordLink(topic, partition, offset, uncommitted = false) {
   if (partition === null || offset === null) return html`<a href=${linkTo.topic(topic)}>${topic}</a>`
-  const link = withQuery(linkTo.topic(topic), { start: 'offset', offset, partitions: partition })
+  const link = linkTo.record(topic, partition, offset, uncommitted)
   return html`<a href=${link}>${topic}, partition ${partition}, offset ${offset}</a>`
 }
 

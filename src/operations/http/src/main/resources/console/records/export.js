@@ -1,20 +1,18 @@
 // The dialog that saves the selected records as a file.
 
 import { download } from '../core/download.js'
-import { readEvents } from '../core/events.js'
 import { count, plural } from '../core/format.js'
 import { api, get } from '../core/http.js'
 import { currentQuery, path } from '../core/location.js'
 import { html, nothing, redraw } from '../core/render.js'
-import { ranges } from '../topics/links.js'
 import { openDialog } from '../ui/dialog.js'
 import { input, select } from '../ui/fields.js'
-import { directionOf } from './browse.js'
 import { FILE_FORMATS } from './files.js'
+import { isSearch, selectedRecords } from './reader.js'
 
 const MAX_RECORDS = 100_000
 const MAX_CHARACTERS = 100_000_000
-const PAGE_SIZE = 1000
+const RECORDS_PER_REDRAW = 1000
 
 /**
  * @param {string} topic
@@ -26,7 +24,10 @@ export function exportRecords(topic, selection) {
   openDialog({
     title: `Export records of ${topic}`,
     body: () => html`
-      <p>The file has the ${selection.q || selection.where ? 'records that match the search' : 'selected records'}, ${selection.from ? 'oldest' : 'newest'} first.</p>
+      <p>
+        The file has the ${isSearch(selection) ? 'records that match the search' : 'selected records'}, oldest first.
+        If there are more than you allow, it has the ${selection.from ? 'oldest' : 'newest'}. Only JSON lines can be imported again.
+      </p>
       <div class="fields">
         ${select('File format', 'extension', { jsonl: 'JSON lines', csv: 'CSV' })}
         ${input('Most records', 'most', { type: 'number', min: 1, value: '10000', required: true })}
@@ -42,15 +43,15 @@ export function exportRecords(topic, selection) {
         let characters = 0
         let limit = ''
         try {
-          for await (const record of records(topic, selection, signal)) {
+          for await (const record of selectedRecords(topic, selection, signal)) {
             if (lines.length === Number(most) || characters > MAX_CHARACTERS) {
               limit = characters > MAX_CHARACTERS ? ' The file has reached its size limit, so records are missing.' : ' The selection has more.'
               break
             }
-            const text = line(await complete(topic, record, signal), shown)
+            const text = line(await complete(topic, record, signal), { ...shown, topic })
             characters += text.length
             exported = lines.push(text)
-            if (exported % PAGE_SIZE === 1) redraw()
+            if (exported % RECORDS_PER_REDRAW === 1) redraw()
           }
         } catch (error) {
           if (signal.aborted) return undefined
@@ -58,48 +59,11 @@ export function exportRecords(topic, selection) {
         } finally {
           exported = undefined
         }
-        download(`${topic}.${extension}`, [start, ...lines])
+        download(`${topic}.${extension}`, [start, ...(selection.from ? lines : lines.reverse())])
         return `Exported ${plural(lines.length, 'record')}.${limit}`
       },
     },
   })
-}
-
-/**
- * @param {string} topic
- * @param {import('./tab.js').Selection} selection
- * @param {AbortSignal} signal
- */
-async function* records(topic, selection, signal) {
-  /** @type {Api<'RecordPage'> | undefined} */
-  let page
-  do {
-    /** @type {import('../core/location.js').Parameters} */
-    const parameters = { ...selection, direction: directionOf(selection), limit: PAGE_SIZE, cursor: page?.cursor }
-    const isSearch = selection.q || selection.where
-    const url = api(isSearch ? path`/topics/${topic}/search` : path`/topics/${topic}/records`, parameters)
-    page = /** @type {Api<'RecordPage'>} */ (await (isSearch ? matches : get)(url, signal))
-    if (page.unavailablePartitions.length) {
-      throw new Error(`No leader responds for these partitions: ${ranges(page.unavailablePartitions)}. Try again, or select other partitions.`)
-    }
-    yield* page.items
-  } while (page.more)
-}
-
-/**
- * Runs one search to its end, and returns its matches as a page.
- * @param {string} url
- * @param {AbortSignal} signal
- */
-async function matches(url, signal) {
-  /** @type {Api<'RecordPage'>} */
-  const page = { items: [], cursor: '', more: false, unavailablePartitions: [] }
-  await readEvents(url, signal, ({ name, data }) => {
-    if (name === 'records') page.items.push(...data.items)
-    if (name === 'end') Object.assign(page, { cursor: data.cursor, more: data.reason !== 'complete', unavailablePartitions: data.unavailablePartitions })
-    return name !== 'end'
-  })
-  return page
 }
 
 /**

@@ -2,7 +2,7 @@
 
 import { asFixed } from './content.js'
 
-/** @typedef {{ format?: string, keyFormat?: string }} Shown the formats that the user has chosen for the table */
+/** @typedef {{ topic: string, format?: string, keyFormat?: string }} Shown the topic, and the formats that the user has chosen for its table */
 
 /**
  * @typedef {object} FileFormat
@@ -11,13 +11,14 @@ import { asFixed } from './content.js'
  */
 
 /**
- * Returns a key or value as the API's produce operation takes it.
+ * Returns a key or value as the field that `rowlock consume --json` prints for it.
+ * @param {string} name
  * @param {Api<'Bytes'>} content
  */
-const exact = content => content && (content.text ?? { base64: content.base64 })
+const field = (name, content) => (content?.base64 === undefined ? { [name]: content?.text ?? null } : { [`${name}Base64`]: content.base64 })
 
 /** @param {Api<'Record'>} record */
-const headersOf = record => record.headers.map(({ name, value }) => ({ name, value: exact(value) }))
+const headersOf = record => record.headers.map(({ name, value }) => ({ name, ...field('value', value) }))
 
 /**
  * @param {Api<'Bytes'>} content
@@ -45,10 +46,11 @@ function isoTime(millis) {
 export const FILE_FORMATS = {
   jsonl: {
     start: '',
-    line(record) {
+    line(record, { topic }) {
       const { partition, offset, timestamp, key, value } = record
-      const decoded = { decodedKey: key?.schema?.json, decodedValue: value?.schema?.json }
-      return `${JSON.stringify({ partition, offset, timestamp, key: exact(key), value: exact(value), headers: headersOf(record), ...decoded })}\n`
+      const content = JSON.stringify({ ...field('key', key), ...field('value', value), headers: headersOf(record) })
+      // JavaScript's numbers would round a large offset or timestamp.
+      return `{"topic":${JSON.stringify(topic)},"partition":${partition},"offset":${offset},"timestamp":${timestamp},${content.slice(1)}\n`
     },
   },
   csv: {

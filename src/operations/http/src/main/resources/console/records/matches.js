@@ -30,7 +30,7 @@ export function findersOf(part) {
   const flags = caseSensitive ? 'u' : 'iu'
   return [
     ...(q && (!place || place === part) ? (regex ? regexFinder(q, flags) : [finder(literal(q.normalize()), flags)]) : []),
-    ...(where && part === 'value' ? fieldFinders(where) : []),
+    ...(where && part === 'value' ? where.split(/&&|\|\||\s(?:and|or)\s/i).flatMap(fieldFinders) : []),
   ]
 }
 

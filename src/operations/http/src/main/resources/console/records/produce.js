@@ -1,14 +1,13 @@
 // The dialog that produces a record.
 
-import { api, send } from '../core/http.js'
 import { jsonError } from '../core/json.js'
-import { path } from '../core/location.js'
 import { html, nothing } from '../core/render.js'
 import { SCHEMA_TYPES, typeOf } from '../schemas/registry.js'
 import { openDialog } from '../ui/dialog.js'
 import { input, optionalNumber, pairs, select, textArea } from '../ui/fields.js'
 import { notice } from '../ui/page.js'
 import { FIXED_FORMATS, fixedBytes, fixedLabels } from './numbers.js'
+import { idempotentWriter, producedAt } from './writer.js'
 
 const FORMATS = { text: 'Text', json: 'JSON', hex: 'Hex', base64: 'Base64', ...fixedLabels() }
 
@@ -36,6 +35,7 @@ function schemaAdvice(part, version, format = 'schema') {
  * @param {import('../schemas/registry.js').TopicSchemas} [schemas] absent if the registry has not responded
  */
 export function produceRecord({ name, partitions }, schemas) {
+  const write = idempotentWriter(name)
   openDialog({
     title: `Produce a record to ${name}`,
     wide: true,
@@ -60,13 +60,12 @@ export function produceRecord({ name, partitions }, schemas) {
           headers: pairs(fields.headers).map(([header, value]) => ({ name: header, value })),
           partition: optionalNumber(fields.partition),
         }
-        /** @type {Api<'ProduceResults'>} */
-        const { items } = await send('POST', api(path`/topics/${name}/records`), {
+        const results = await write({
           records: [record],
-          ...(fields.keyFormat === 'schema' && { keySubject: schemas?.key?.subject, keyMessage: fields.keyMessage || undefined }),
+          ...(fields.keyFormat === 'schema' && { keySubject: schemas?.key?.subject, keySchemaId: schemas?.key?.id, keyMessage: fields.keyMessage || undefined }),
           ...(fields.valueFormat === 'schema' && { valueSubject: schemas?.value?.subject, valueMessage: fields.valueMessage || undefined }),
         })
-        return `Produced to partition ${items[0].partition} at offset ${items[0].offset}.`
+        return producedAt(results)
       },
     },
   })

@@ -7,9 +7,13 @@ import { html, nothing, redraw } from '../core/render.js'
 import { closeDialogs, openDialog } from '../ui/dialog.js'
 import { checkbox } from '../ui/fields.js'
 import { notice } from '../ui/page.js'
+import { loaded } from '../ui/states.js'
 import { table } from '../ui/table.js'
+import { selectedRecords } from './reader.js'
 
 const MAX_LISTED = 100
+const MAX_PER_REQUEST = 1000
+const MAX_SELECTED = 100_000
 
 /**
  * @param {string} topic
@@ -45,12 +49,52 @@ export function redriveOne(topic, { partition, offset, deadLetter }) {
   })
 }
 
+/** @typedef {{ partition: number, offset: string }} Letter */
+
+/** @param {string} topic */
+export const redriveAll = topic => redriveMany(topic, `Redrive all dead letters of ${topic}?`, 'Redrive all')
+
 /**
  * @param {string} topic
- * @param {Api<'Record'>[]} [listed] the dead letters of a page or a search. Default is all
+ * @param {Api<'Record'>[]} records
  */
-export function redriveMany(topic, listed) {
-  const letters = listed?.map(({ partition, offset }) => ({ partition, offset }))
+export function redriveListed(topic, records) {
+  const letters = records.filter(record => record.deadLetter).map(({ partition, offset }) => ({ partition, offset }))
+  redriveMany(topic, `Redrive ${plural(letters.length, 'listed dead letter')} of ${topic}?`, 'Redrive listed', letters)
+}
+
+/**
+ * Finds the letters first, so that the user confirms their number.
+ * @param {string} topic
+ * @param {import('./tab.js').Selection} selection
+ */
+export function redriveSelected(topic, selection) {
+  /** @type {(url: string, signal: AbortSignal) => Promise<void>} */
+  const find = async (_, signal) => {
+    const letters = []
+    for await (const { partition, offset, deadLetter } of selectedRecords(topic, { ...selection, from: selection.from ?? 'earliest' }, signal)) {
+      if (deadLetter && letters.push({ partition, offset }) > MAX_SELECTED) {
+        throw new Error(`More than ${count(MAX_SELECTED)} dead letters match. Narrow the search, or clear it to redrive all.`)
+      }
+    }
+    if (signal.aborted) return
+    closeDialogs()
+    redriveMany(topic, `Redrive ${plural(letters.length, 'matching dead letter')} of ${topic}?`, 'Redrive matches', letters)
+  }
+  openDialog(scope => {
+    const search = scope.resource(() => '', { pollMs: 0, load: find })
+    return { title: 'Finding the dead letters that match', body: () => loaded(search, () => nothing) }
+  })
+}
+
+/**
+ * @param {string} topic
+ * @param {string} title
+ * @param {string} label
+ * @param {Letter[]} [selected] default is all
+ */
+function redriveMany(topic, title, label, selected) {
+  const letters = selected?.sort((a, b) => a.partition - b.partition || Number(a.offset) - Number(b.offset))
   let phase = 'ready'
   let redriven = 0
   let skipped = 0
@@ -67,25 +111,30 @@ export function redriveMany(topic, listed) {
 
   /** @type {import('../ui/dialog.js').Action} */
   const action = {
-    label: letters ? 'Redrive listed' : 'Redrive all',
+    label,
     async run(fields, scope) {
-      /** @type {Api<'RedriveResult'> | undefined} */
-      let result
+      /** @type {string | undefined} */
+      let until
+      let start = 0
+      let isComplete = letters?.length === 0
       phase = 'running'
       // Each run meets the unsent letters again.
       skipped = 0
       skippedRecords = []
       try {
-        while (!result?.complete && !scope.signal.aborted) {
-          const selection = letters ? { letters } : { all: true, until: result?.until ?? undefined }
-          result = await redrive(topic, { ...selection, everyGroup: Boolean(fields.everyGroup) })
+        while (!isComplete && !scope.signal.aborted) {
+          const selection = letters ? { letters: letters.slice(start, start + MAX_PER_REQUEST) } : { all: true, until }
+          const result = await redrive(topic, { ...selection, everyGroup: Boolean(fields.everyGroup) })
           addCounts(result)
+          until = result.until ?? undefined
+          if (result.complete) start += MAX_PER_REQUEST
+          isComplete = result.complete && start >= (letters?.length ?? 0)
         }
       } catch (error) {
         if (error instanceof Problem) addCounts(error.body)
         throw error
       } finally {
-        phase = result?.complete ? 'done' : 'ready'
+        phase = isComplete ? 'done' : 'ready'
       }
       return scope.signal.aborted ? `Stopped the redrive after ${plural(redriven, 'dead letter')}.` : undefined
     },
@@ -94,7 +143,7 @@ export function redriveMany(topic, listed) {
   const progress = () => `Sent ${plural(redriven, 'dead letter')}${skipped ? `, and skipped ${count(skipped)}` : ''}.`
 
   openDialog({
-    title: `Redrive ${letters ? plural(letters.length, 'listed dead letter') : 'all dead letters'} of ${topic}?`,
+    title,
     action: () => (phase === 'done' && !skipped ? undefined : action),
     body: () => html`
       <p>This returns each dead letter to the consumer that has failed, unless an earlier redrive has sent it. The dead letters stay in ${topic}.</p>

@@ -1,17 +1,18 @@
 // Searches records, with progress.
 
 import { readEvents } from '../core/events.js'
-import { bytes, plural } from '../core/format.js'
+import { bytes, count, plural } from '../core/format.js'
 import { api } from '../core/http.js'
 import { path } from '../core/location.js'
 import { html, nothing, redraw } from '../core/render.js'
 import { Scope } from '../core/scope.js'
 import { button } from '../ui/page.js'
 import { emptyState, errorState } from '../ui/states.js'
-import { directionOf } from './browse.js'
+import { directionOf } from './reader.js'
 import { recordTable, statusLine } from './table.js'
 
-const MAX_MATCHES = 200
+const MATCHES_PER_RUN = 200
+const NOTHING_SCANNED = { records: 0, bytes: 0 }
 const PHASES = {
   running: 'Searching…',
   complete: 'Search complete.',
@@ -35,19 +36,27 @@ export function search(scope, topic, selection) {
   let progress
   /** @type {Api<'SearchEnd'> | undefined} */
   let end
+  /** @type {number[]} */
+  let unavailable = []
   /** @type {unknown} */
   let failure
   let running = scope
+  /** What the runs before this one have scanned. */
+  let earlier = NOTHING_SCANNED
+
+  /** @param {Api<'SearchProgress'> | undefined} current */
+  const sum = current => ({ records: earlier.records + (current?.scannedRecords ?? 0), bytes: earlier.bytes + (current?.scannedBytes ?? 0) })
 
   /** @param {string} [cursor] continues an earlier search */
   async function run(cursor) {
     const { signal } = (running = new Scope(scope))
-    if (!cursor || matches.length >= MAX_MATCHES) matches = []
+    if (!cursor) [matches, unavailable] = [[], []]
+    earlier = cursor && progress ? sum(progress) : NOTHING_SCANNED
     phase = 'running'
     progress = end = failure = undefined
     redraw()
     try {
-      const url = api(path`/topics/${topic}/search`, { ...selection, direction: directionOf(selection), cursor, limit: MAX_MATCHES - matches.length })
+      const url = api(path`/topics/${topic}/search`, { ...selection, direction: directionOf(selection), cursor, limit: MATCHES_PER_RUN })
       await readEvents(url, signal, received)
     } catch (error) {
       phase = signal.aborted ? 'cancelled' : 'failed'
@@ -63,6 +72,7 @@ export function search(scope, topic, selection) {
     if (name === 'end') {
       end = data
       progress = data.progress
+      unavailable = [...new Set([...unavailable, ...data.unavailablePartitions])]
       phase = data.reason
     }
     redraw()
@@ -76,8 +86,8 @@ export function search(scope, topic, selection) {
   }
 
   function results() {
-    if (matches.length) return recordTable(topic, matches)
-    return phase === 'complete' ? emptyState('No matches', 'Try another search, an earlier start, or all partitions.') : nothing
+    if (matches.length) return recordTable(topic, matches, selection)
+    return phase === 'complete' && !unavailable.length ? emptyState('No matches', 'Try another search, an earlier start, or all partitions.') : nothing
   }
 
   run()
@@ -87,11 +97,11 @@ export function search(scope, topic, selection) {
         <progress aria-label="Search progress" value=${progress?.fraction ?? 0}></progress>
         <span role="status">${PHASES[phase]}</span>
         <span class="muted">
-          ${matches.length} ${matches.length === 1 ? 'match' : 'matches'} in
-          ${plural(progress?.scannedRecords ?? 0, 'record')} (${bytes(progress?.scannedBytes ?? 0)}), ${selection.from ? 'oldest' : 'newest'} first
+          ${count(matches.length)} ${matches.length === 1 ? 'match' : 'matches'} in
+          ${plural(sum(progress).records, 'record')} (${bytes(sum(progress).bytes)}), ${selection.from ? 'oldest' : 'newest'} first
         </span>`,
       nextStep(),
-      end?.unavailablePartitions,
+      unavailable,
     )}
     ${failure ? errorState(failure, false) : nothing}
     ${results()}`

@@ -9,6 +9,7 @@ import { button } from '../ui/page.js'
 import { browse } from './browse.js'
 import { exportRecords } from './export.js'
 import { fixedLabels } from './numbers.js'
+import { isSearch } from './reader.js'
 import { search } from './search.js'
 import { tail } from './tail.js'
 
@@ -17,7 +18,7 @@ const PLACES = { '': 'All parts', key: 'Keys', value: 'Values', headers: 'Header
 
 const FORMATS = { text: 'text', hex: 'hex', ...fixedLabels() }
 
-/** @typedef {Partial<Record<'partitions' | 'from' | 'isolation' | 'q' | 'in' | 'regex' | 'caseSensitive' | 'where', string>>} Selection */
+/** @typedef {Partial<Record<'partitions' | 'from' | 'until' | 'isolation' | 'q' | 'in' | 'regex' | 'caseSensitive' | 'where', string>>} Selection */
 
 /**
  * @param {import('../core/scope.js').Scope} scope
@@ -33,7 +34,7 @@ export function recordsTab(scope, topic) {
   const results = scope.switching(() => `${address()} ${submissions}`, inner => {
     const selection = currentSelection()
     if (currentQuery().live) return tail(inner, topic, selection)
-    return (selection.q || selection.where ? search : browse)(inner, topic, selection)
+    return (isSearch(selection) ? search : browse)(inner, topic, selection)
   })
 
   const edited = (/** @type {Event} */ event) => {
@@ -44,12 +45,12 @@ export function recordsTab(scope, topic) {
   const submit = (/** @type {Event} */ event) => {
     event.preventDefault()
     const fields = fieldsOf(event)
-    // A filter applies to a running tail, unless the user has chosen a start.
-    show({ ...fields, time: fields.time && new Date(fields.time).toISOString(), live: !fields.start && currentQuery().live })
+    // A filter applies to a running tail, unless the user has chosen a start or an end.
+    show({ ...fields, time: instant(fields.time), until: instant(fields.until), live: !fields.start && !fields.until && currentQuery().live })
   }
 
   const toggleTail = () => {
-    const fields = { ...(draft ?? currentQuery()), start: null, offset: null, time: null }
+    const fields = { ...(draft ?? currentQuery()), start: null, offset: null, time: null, until: null, only: null }
     navigate(withQuery(linkTo.topic(topic), { ...fields, ...shownFormats(), live: !currentQuery().live }))
   }
 
@@ -86,6 +87,12 @@ export function recordsTab(scope, topic) {
   }
 }
 
+/** @param {string | undefined} local */
+const instant = local => local && new Date(local).toISOString()
+
+/** @param {string | undefined} time */
+const localTime = time => time && timestamp(time).slice(0, 19).replace(' ', 'T')
+
 /** @param {string} prefix */
 const formatLabels = prefix => Object.fromEntries(Object.entries(FORMATS).map(([name, label]) => [name, `${prefix} ${label}`]))
 
@@ -100,6 +107,7 @@ function currentSelection() {
   return {
     partitions: query.partitions?.replace(/\s/g, ''),
     from: { oldest: 'earliest', offset: query.offset, time: query.time }[query.start ?? ''],
+    until: query.only && /^\d+$/.test(query.offset ?? '') ? String(BigInt(query.offset ?? '') + 1n) : query.until,
     isolation: query.uncommitted && 'read_uncommitted',
     where: query.where?.trim(),
     ...(query.q && { q: query.q, in: query.in, regex: query.regex, caseSensitive: query.caseSensitive }),
@@ -109,15 +117,15 @@ function currentSelection() {
 /** @param {Record<string, string | undefined>} chosen the current values, which decide which fields are shown */
 function selectionFields(chosen) {
   const query = currentQuery()
-  const localTime = query.time && timestamp(query.time).slice(0, 19).replace(' ', 'T')
   return html`
     <div class="row main">
       ${select('Start', 'start', STARTS, { value: query.start })}
       ${chosen.start === 'offset' ? input('Offset', 'offset', { value: query.offset, required: true, pattern: '\\d+' }) : nothing}
-      ${chosen.start === 'time' ? input('Local time', 'time', { value: localTime, required: true, type: 'datetime-local' }) : nothing}
+      ${chosen.start === 'time' ? input('Local time', 'time', { value: localTime(query.time), required: true, type: 'datetime-local' }) : nothing}
+      ${chosen.start === 'time' || query.until ? input('Until', 'until', { value: localTime(query.until), type: 'datetime-local' }) : nothing}
       ${input('Partitions', 'partitions', { value: query.partitions, placeholder: 'All, or 0,4-7' })}
       ${input('Search', 'q', { value: query.q, type: 'search', placeholder: 'Text in keys, values or headers' })}
-      ${input('JSON field', 'where', { value: query.where, type: 'search', placeholder: 'status=PAID, or total>100' })}
+      ${input('JSON field', 'where', { value: query.where, type: 'search', placeholder: 'status=PAID && total>100' })}
       <button>${chosen.q || chosen.where ? 'Search' : 'Show'}</button>
     </div>
     <div class="row options">

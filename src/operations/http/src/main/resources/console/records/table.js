@@ -8,13 +8,17 @@ import { badge, button, notice, rowButton } from '../ui/page.js'
 import { excerpt, preview } from './content.js'
 import { showRecord } from './details.js'
 import { findersOf, firstMatch } from './matches.js'
-import { redriveMany, redriveOne } from './redrive.js'
+import { isWholeTopic } from './reader.js'
+import { redriveAll, redriveListed, redriveOne, redriveSelected } from './redrive.js'
+
+const MAX_TITLE_CHARACTERS = 1000
 
 /**
  * @param {string} topic
  * @param {Api<'Record'>[]} records
+ * @param {import('./tab.js').Selection} selection what the records are a part of
  */
-export function recordTable(topic, records) {
+export function recordTable(topic, records, selection) {
   const { format, keyFormat = format } = currentQuery()
   const [inKeys, inValues, inHeaders] = [findersOf('key'), findersOf('value'), findersOf('headers')]
   const hasDeadLetters = records.some(record => record.deadLetter)
@@ -30,7 +34,7 @@ export function recordTable(topic, records) {
         <td>${rowButton(record.timestamp === '-1' ? 'No timestamp' : timestamp(Number(record.timestamp)), position, show)}</td>
         <td class="number" data-label="Partition">${record.partition}</td>
         <td class="number" data-label="Offset" title=${record.offset}>${record.offset}</td>
-        <td class="record-key">${preview(record.key, keyFormat, inKeys)}</td>
+        <td class="record-key" title=${record.key?.text?.slice(0, MAX_TITLE_CHARACTERS) ?? nothing}>${preview(record.key, keyFormat, inKeys)}</td>
         <td class="record-value">${matchingHeader(record, inHeaders)}${preview(record.value, format, inValues)}</td>
         ${hasDeadLetters ? html`
           <td title=${record.deadLetter?.reason ?? nothing}>${record.deadLetter?.reason}</td>
@@ -42,8 +46,10 @@ export function recordTable(topic, records) {
     ${hasDeadLetters ? notice('info', html`
       <div class="row">
         <span class="grow">This topic has dead letters. A redrive returns them to the consumers that have failed.</span>
-        ${button('Redrive listed', () => redriveMany(topic, records.filter(record => record.deadLetter)), { kind: 'small' })}
-        ${button('Redrive all', () => redriveMany(topic), { kind: 'small' })}
+        ${button('Redrive listed', () => redriveListed(topic, records), { kind: 'small' })}
+        ${isWholeTopic(selection)
+          ? button('Redrive all', () => redriveAll(topic), { kind: 'small' })
+          : button('Redrive all matches', () => redriveSelected(topic, selection), { kind: 'small' })}
       </div>`) : nothing}
     <div class="table">
       <table aria-label="Records">

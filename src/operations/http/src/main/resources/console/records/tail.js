@@ -8,6 +8,7 @@ import { html, nothing, redraw } from '../core/render.js'
 import { Scope } from '../core/scope.js'
 import { button } from '../ui/page.js'
 import { emptyState, errorState } from '../ui/states.js'
+import { isSearch, selectedRecords } from './reader.js'
 import { recordTable, statusLine } from './table.js'
 
 const MAX_ROWS = 100
@@ -39,11 +40,11 @@ export function tail(scope, topic, selection) {
   let failure
   /** @type {Scope | undefined} */
   let connection
-  /** @type {Map<number, string>} by partition */
-  const lastOffsets = new Map()
-  const isFiltered = Boolean(selection.q || selection.where)
+  const isFiltered = isSearch(selection)
   let total = 0
   let hasSkipped = false
+  /** Whether the rows lack the records that the tail has skipped last. */
+  let hasGap = false
   let second = { start: 0, records: 0 }
   let redrawTimer = 0
 
@@ -60,9 +61,8 @@ export function tail(scope, topic, selection) {
   async function read(signal) {
     while (!signal.aborted && !failure) {
       try {
-        // After a skip, the tail resumes with each partition's last record, so that the end of a burst is shown.
-        await readEvents(api(path`/topics/${topic}/tail`, { ...selection, from: hasSkipped ? '-1' : 'latest', cursor }), signal, received)
-        hasSkipped = true
+        await readEvents(api(path`/topics/${topic}/tail`, { ...selection, from: 'latest', until: null, cursor }), signal, event => received(event, signal))
+        hasSkipped = hasGap = true
         cursor = undefined
       } catch (error) {
         if (signal.aborted) return
@@ -76,13 +76,15 @@ export function tail(scope, topic, selection) {
 
   /**
    * @param {import('../core/events.js').ServerEvent} event
+   * @param {AbortSignal} signal
    * @returns {boolean} false if the tail must skip ahead
    */
-  function received({ name, id, data }) {
+  function received({ name, id, data }, signal) {
     phase = 'live'
     cursor = id ?? cursor
     if (performance.now() - second.start > 1000) second = { start: performance.now(), records: 0 }
     if (name === 'position') unavailablePartitions = data.unavailablePartitions
+    if (name === 'position' && hasGap) fillGap(signal)
     if (name === 'records') add(data.items)
     redrawTimer ||= setTimeout(() => {
       redrawTimer = 0
@@ -93,12 +95,28 @@ export function tail(scope, topic, selection) {
 
   /** @param {Api<'Record'>[]} items */
   function add(items) {
-    // A skip can repeat the last record of a partition.
-    const added = items.filter(item => lastOffsets.get(item.partition) !== item.offset)
-    added.forEach(item => lastOffsets.set(item.partition, item.offset))
-    total += added.length
-    second.records += added.length
-    records = [...added.slice(-MAX_ROWS).reverse(), ...records].slice(0, MAX_ROWS)
+    total += items.length
+    second.records += items.length
+    records = newest([...records, ...items])
+  }
+
+  /**
+   * Reads the end of what the tail has skipped. The new stream has begun, so nothing falls between the two.
+   * @param {AbortSignal} signal
+   */
+  async function fillGap(signal) {
+    const found = []
+    try {
+      for await (const record of selectedRecords(topic, { ...selection, from: undefined, until: undefined }, signal, MAX_ROWS)) {
+        if (found.push(record) === MAX_ROWS) break
+      }
+      hasGap = false
+    } catch (error) {
+      // The status keeps saying that records are skipped, and does not call the rows the newest.
+      console.debug('Cannot read the skipped records', error)
+    }
+    records = newest([...records, ...found])
+    redraw()
   }
 
   const isFollowing = () => phase === 'live' || phase === 'connecting'
@@ -110,12 +128,32 @@ export function tail(scope, topic, selection) {
       html`
         <strong role="status">${PHASES[phase]}</strong>
         <span class="muted">
-          ${plural(total, isFiltered ? 'matching record' : 'record')} received${total > MAX_ROWS ? `, newest ${MAX_ROWS} shown` : ''}.
+          ${plural(total, isFiltered ? 'matching record' : 'record')} received${total > MAX_ROWS && !hasGap ? `, newest ${MAX_ROWS} shown` : ''}.
           ${hasSkipped ? 'The topic is fast, so the tail has skipped records.' : nothing}
         </span>`,
       button(isFollowing() ? 'Pause' : 'Resume', () => follow(!isFollowing()), { kind: 'small' }),
       unavailablePartitions,
     )}
     ${failure ? errorState(failure, false) : nothing}
-    ${records.length ? recordTable(topic, records) : failure ? nothing : emptyState('Waiting for records', `New records ${isFiltered ? 'that match ' : ''}appear here as they arrive.`)}`
+    ${records.length ? recordTable(topic, records, selection) : failure ? nothing : emptyState('Waiting for records', `New records ${isFiltered ? 'that match ' : ''}appear here as they arrive.`)}`
+}
+
+/**
+ * Merges the partitions by timestamp, newest first, like a page of the API. A backlog arrives one partition after the other.
+ * @param {Api<'Record'>[]} records may have some twice
+ */
+function newest(records) {
+  const distinct = new Map(records.map(record => [`${record.partition}:${record.offset}`, record]))
+  /** @type {Map<number, number>} the lowest timestamp so far, so that a partition keeps its order */
+  const ranks = new Map()
+  return [...distinct.values()]
+    .sort((a, b) => Number(b.offset) - Number(a.offset))
+    .map(record => {
+      const rank = Math.min(ranks.get(record.partition) ?? Infinity, Number(record.timestamp))
+      ranks.set(record.partition, rank)
+      return { record, rank }
+    })
+    .sort((a, b) => b.rank - a.rank)
+    .slice(0, MAX_ROWS)
+    .map(({ record }) => record)
 }

@@ -5,7 +5,7 @@ import { api, send } from '../core/http.js'
 import { currentQuery } from '../core/location.js'
 import { html, nothing } from '../core/render.js'
 import { confirmAction } from '../ui/dialog.js'
-import { filterChoice, filteredPaging, filterField, pagedList } from '../ui/list.js'
+import { filterChoice, filteredPaging, filterField, pagedList, scopeNote } from '../ui/list.js'
 import { addButton, badge, facts, pageHeader, rowButton } from '../ui/page.js'
 import { createAcls, RESOURCE_TYPES } from './create-acls.js'
 import { unsecuredNotice } from './unsecured.js'
@@ -13,7 +13,7 @@ import { unsecuredNotice } from './unsecured.js'
 /** @param {import('../core/scope.js').Scope} scope */
 export function aclsPage(scope) {
   /** @type {import('../ui/list.js').PageResource<Api<'Acl'>>} */
-  const acls = scope.resource(() => api('/acls', { ...filteredPaging(), resourceType: currentQuery().type }))
+  const acls = scope.resource(() => api('/acls', { ...filteredPaging(), user: currentQuery().user, resourceType: currentQuery().type }))
 
   return () => html`
     ${pageHeader({ title: 'ACLs', actions: addButton('Create ACLs', createAcls) })}
@@ -21,7 +21,12 @@ export function aclsPage(scope) {
     ${pagedList(acls, {
       label: 'ACLs',
       key: acl => JSON.stringify(acl),
-      toolbar: [filterField('Filter by principal or resource'), filterChoice('Resource type', 'type', { '': 'All resources', ...RESOURCE_TYPES })],
+      toolbar: [
+        filterField('Filter by principal or resource'),
+        filterChoice('Resource type', 'type', { '': 'All resources', ...RESOURCE_TYPES }),
+        scopeNote('user', 'Only those that apply to', 'Show all users'),
+      ],
+      scopedBy: 'user',
       empty: ['No ACLs', 'Create ACLs to give users access. Super users need none.'],
       columns: [
         ['Principal', acl => acl.principal, 'name'],

@@ -25,7 +25,7 @@ export function usersPage(scope) {
       columns: [
         ['Name', user => user.name, 'name'],
         ['Mechanisms', user => html`<div class="row">${user.mechanisms.map(mechanism => badge(mechanism))}</div>`],
-        ['ACLs', ({ name }) => html`<a href=${withQuery('#/acls', { filter: `User:${name}` })} aria-label="Show ACLs of ${name}">Show ACLs</a>`, 'nowrap'],
+        ['ACLs', ({ name }) => html`<a href=${withQuery('#/acls', { user: name })} aria-label="Show ACLs of ${name}">Show ACLs</a>`, 'nowrap'],
         ['Actions', ({ name }) => [rowButton('Change password', name, () => changePassword(name)), rowButton('Delete', name, () => deleteUser(name))], 'actions'],
       ],
     })}`

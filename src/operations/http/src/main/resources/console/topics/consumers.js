@@ -4,9 +4,10 @@ import { count, duration, plural, words } from '../core/format.js'
 import { api } from '../core/http.js'
 import { path } from '../core/location.js'
 import { html, nothing } from '../core/render.js'
+import { blockerNotices } from '../groups/blockers.js'
 import { timeLag } from '../groups/list.js'
 import { filteredPaging, filterField, pagedList } from '../ui/list.js'
-import { badge, notice } from '../ui/page.js'
+import { badge } from '../ui/page.js'
 import { sorting } from '../ui/table.js'
 import { consumerKey, consumerLink, problems, rate } from './consumer.js'
 import { CONSUMERS_POLL_MS, topicFlow } from './flow.js'
@@ -42,11 +43,9 @@ function retention({ retentionWaits, expiresAtMs }) {
 
 /**
  * @param {Api<'TopicConsumerPage'> | undefined} page
- * @param {string} topic
  * @returns {[string, unknown]}
  */
-function noConsumers(page, topic) {
-  if (page?.warning) return ['The consumers are unknown', html`The <a href="#/groups">list of groups</a> may still show who reads ${topic}.`]
+function noConsumers(page) {
   return page?.hidden
     ? ['No consumers that you may see', 'You need Describe on the group of a consumer.']
     : ['No consumers', 'No group, queue, inbox, table or intake reads this topic.']
@@ -58,13 +57,14 @@ function noConsumers(page, topic) {
  */
 export function consumersTab(scope, topic) {
   const flow = topicFlow(scope, topic)
+  const blockers = blockerNotices(scope, path`/topics/${topic}`)
   /** @type {import('../core/resource.js').Resource<Api<'TopicConsumerPage'>>} */
   const consumers = scope.resource(() => api(path`/topics/${topic}/consumers`, { ...filteredPaging(), ...sorting() }), { pollMs: CONSUMERS_POLL_MS })
 
   return () => {
     const { value } = consumers
     return html`
-      ${value?.warning ? notice('warning', value.warning) : nothing}
+      ${blockers()}
       ${flow()}
       ${pagedList(consumers, {
         label: 'Consumers',
@@ -73,7 +73,7 @@ export function consumersTab(scope, topic) {
           filterField('Filter consumers'),
           value?.hidden ? html`<small class="muted">The list omits ${plural(value.hidden, 'consumer')} that you may not see.</small>` : nothing,
         ],
-        empty: noConsumers(value, topic),
+        empty: noConsumers(value),
         columns: COLUMNS,
       })}`
   }

@@ -5,7 +5,7 @@ import { api, send } from '../core/http.js'
 import { linkTo, navigate, path } from '../core/location.js'
 import { html } from '../core/render.js'
 import { withoutUnit } from '../core/units.js'
-import { confirmAction, openDialog } from '../ui/dialog.js'
+import { confirmAction, openDialog, showWarning } from '../ui/dialog.js'
 import { input, optionalNumber, pairs, select, textArea } from '../ui/fields.js'
 import { notice } from '../ui/page.js'
 import { unreadRecords } from './unread.js'
@@ -87,12 +87,19 @@ export function purgeTopic(name) {
 export function deleteTopic(name) {
   confirmAction({
     title: `Delete topic ${name}?`,
-    consequence: html`<p>This deletes all records of the topic, and its committed offsets. Without a bucket, you cannot undo it.</p>`,
+    consequence: html`
+      <p>This deletes all records of the topic, and its committed offsets. Without a bucket, you cannot undo it.</p>
+      <p>With a bucket, the topic accepts no more records, and is deleted once the bucket has all of them.</p>`,
     details: scope => unreadRecords(scope, name),
     label: 'Delete topic',
     name,
     async run() {
-      await send('DELETE', api(path`/topics/${name}`))
+      /** @type {Partial<Api<'PendingDeletion'>>} */
+      const { detail } = await send('DELETE', api(path`/topics/${name}`))
+      if (detail) {
+        showWarning(`The deletion of ${name} waits`, detail)
+        return `Started to delete topic ${name}.`
+      }
       navigate('#/topics')
       return `Deleted topic ${name}.`
     },

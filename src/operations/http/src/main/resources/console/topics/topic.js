@@ -5,6 +5,7 @@ import { api, Problem } from '../core/http.js'
 import { linkTo, path, segments } from '../core/location.js'
 import { html, nothing } from '../core/render.js'
 import { trafficCharts } from '../overview/traffic.js'
+import { importRecords } from '../records/import.js'
 import { produceRecord } from '../records/produce.js'
 import { recordsTab } from '../records/tab.js'
 import { schemasOf } from '../schemas/registry.js'
@@ -52,6 +53,7 @@ export function topicPage(scope, name) {
         summary: value ? summary(value) : '\u00a0',
         actions: value && (schemas.value || schemas.error) ? [
           addButton('Produce record', () => produceRecord(value, schemas.value)),
+          button('Import', () => importRecords(value)),
           button('Add partitions', () => addPartitions(value)),
           button('Change replicas', () => changeFactor(value)),
           button('Purge records', () => purgeTopic(name), { kind: 'danger' }),

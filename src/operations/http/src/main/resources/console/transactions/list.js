@@ -21,7 +21,7 @@ export function transactionsPage(scope) {
       label: 'Open transactions',
       key: each => each.transactionalId,
       toolbar: filterField('Filter transactions'),
-      empty: ['No open transactions', 'A transaction appears here from its first record until its commit or abort.'],
+      empty: ['No open transactions', 'A transaction appears here from its first record until its commit or abort. A user sees only those that the ACLs allow.'],
       columns: [
         ['Transactional id', each => each.transactionalId, 'name'],
         ['State', each => badge(words(each.state))],

@@ -28,6 +28,9 @@ import { toast } from './toasts.js'
  * @property {boolean} [atTop] keeps the first controls in place while the height changes
  */
 
+/** A step that turns out to be destructive is locked for this time, so that a double click or tap cannot confirm it. */
+const LOCK_MS = 700
+
 let lastId = 0
 
 export const closeDialogs = () => document.querySelectorAll('dialog').forEach(element => element.close())
@@ -45,6 +48,7 @@ export function openDialog(definition) {
   let fields = {}
   let failure = ''
   let isBusy = false
+  let isLocked = false
 
   const edited = (/** @type {Event} */ event) => {
     fields = fieldsOf(event)
@@ -55,7 +59,7 @@ export function openDialog(definition) {
   const submit = async (/** @type {Event} */ event) => {
     event.preventDefault()
     const action = currentAction()
-    if (isBusy || !action) return
+    if (isBusy || isLocked || !action) return
     isBusy = true
     failure = ''
     redraw()
@@ -71,10 +75,20 @@ export function openDialog(definition) {
       if (!element.open) toast(failure, 'bad')
     }
     isBusy = false
+    const next = currentAction()
+    const needsConfirmation = Boolean(next?.danger && !action.danger)
+    if (needsConfirmation) lock()
     redrawNow()
     // The last step removes the button that had the focus, and a repeated Enter must not confirm a destructive step.
-    const next = currentAction()
-    if (element.open && (!next || (next.danger && !action.danger))) element.querySelector('footer')?.querySelector('button')?.focus()
+    if (element.open && (!next || needsConfirmation)) element.querySelector('footer')?.querySelector('button')?.focus()
+  }
+
+  function lock() {
+    isLocked = true
+    setTimeout(() => {
+      isLocked = false
+      redraw()
+    }, LOCK_MS)
   }
 
   const unmount = mount(element, () => {
@@ -87,7 +101,7 @@ export function openDialog(definition) {
         <footer>
           ${button(action ? 'Cancel' : 'Close', () => element.close())}
           ${action
-            ? html`<button class="primary ${action.danger ? 'danger' : ''}" aria-disabled=${isBusy}>${action.label}</button>`
+            ? html`<button class="primary ${action.danger ? 'danger' : ''}" aria-disabled=${isBusy || isLocked} @click=${ignoreSecondClick}>${action.label}</button>`
             : nothing}
         </footer>
       </form>`
@@ -103,14 +117,29 @@ export function openDialog(definition) {
   element.showModal()
 }
 
+/**
+ * The second click of a double click lands on whatever button the first one has brought up.
+ * @param {MouseEvent} event
+ */
+function ignoreSecondClick(event) {
+  if (event.detail > 1) event.preventDefault()
+}
+
 /** @param {KeyboardEvent} event */
 function submitOnControlEnter(event) {
   if (event.key === 'Enter' && (event.ctrlKey || event.metaKey)) {
     event.preventDefault()
     const form = /** @type {HTMLFormElement} */ (event.currentTarget)
-    form.requestSubmit()
+    if (!event.repeat) form.requestSubmit()
   }
 }
+
+/**
+ * Reports an outcome that needs more attention than a toast gets.
+ * @param {string} title
+ * @param {unknown} content
+ */
+export const showWarning = (title, content) => openDialog({ title, body: () => notice('warning', content) })
 
 /**
  * Asks before a destructive action. The focus starts on Cancel, or on the field for the name.

@@ -10,9 +10,12 @@ import { sorting, table } from './table.js'
 const PAGE_SIZE = 50
 const TYPING_PAUSE_MS = 150
 
+/** @type {[string, unknown]} */
+const INCOMPLETE = ['Nothing to show', 'The list is incomplete, so there may be more.']
+
 /**
  * @template T
- * @typedef {{ items: T[], total: number, unreachableNodes?: number[] }} Page
+ * @typedef {{ items: T[], total: number, unreachableNodes?: number[], warning?: string | null }} Page
  */
 
 /**
@@ -47,6 +50,18 @@ export function filterField(label) {
 }
 
 /**
+ * Names the parameter that a link has narrowed a list with, and offers to remove it.
+ * @param {string} parameter
+ * @param {string} text precedes the value
+ * @param {string} label of the button
+ */
+export function scopeNote(parameter, text, label) {
+  const value = currentQuery()[parameter]
+  const remove = () => changeQuery({ [parameter]: null, page: null })
+  return value ? html`<span>${text} <strong>${value}</strong></span>${button(label, remove, { kind: 'small quiet' })}` : nothing
+}
+
+/**
  * A choice that narrows a list.
  * @param {string} label
  * @param {string} parameter
@@ -78,13 +93,21 @@ export function filterChoice(label, parameter, labels) {
 export const pagedList = (resource, { label, key, columns, detail, empty, toolbar, scopedBy }) => html`
   <section class="card" aria-label=${label}>
     ${toolbar ? html`<div class="toolbar">${toolbar}</div>` : nothing}
-    ${loaded(resource, ({ items, total, unreachableNodes = [] }) => html`
-      ${unreachableNodes.length
-        ? notice('warning', `This list may be incomplete, because these nodes do not respond: ${unreachableNodes.join(', ')}.`)
-        : nothing}
-      ${items.length ? table({ label, rows: items, key, columns, detail }) : noRows(total, empty, scopedBy)}
-      ${total ? pager(total) : nothing}`)}
+    ${loaded(resource, page => html`
+      ${gapsOf(page)}
+      ${page.items.length
+        ? table({ label, rows: page.items, key, columns, detail })
+        : noRows(page.total, gapsOf(page).length ? INCOMPLETE : empty, scopedBy)}
+      ${page.total ? pager(page.total) : nothing}`)}
   </section>`
+
+/**
+ * Returns a notice for each reason why a list is incomplete.
+ * @param {Page<unknown>} page
+ */
+export const gapsOf = ({ warning, unreachableNodes = [] }) =>
+  [warning, unreachableNodes.length && `This list may be incomplete, because these nodes do not respond: ${unreachableNodes.join(', ')}.`]
+    .flatMap(text => (text ? [notice('warning', text)] : []))
 
 /**
  * @param {number} total

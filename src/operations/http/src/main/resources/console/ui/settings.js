@@ -11,7 +11,7 @@ import { filterChoice, filterField, pagedList, paging } from './list.js'
 import { badge, notice, rowButton } from './page.js'
 
 const MAX_SETTINGS = 1000
-const LIMITS_RETENTION = /(^|\.)(retention\.|cleanup\.policy|remote\.storage\.enable)/
+const LIMITS_RETENTION = /(^|\.)(retention\.|cleanup\.policy|min\.compaction\.lag\.ms|remote\.storage\.enable)/
 const DELETION_WARNING = 'This setting can make the nodes delete records.'
 
 /**

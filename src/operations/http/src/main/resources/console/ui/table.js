@@ -6,7 +6,7 @@ import { icon } from './icons.js'
 
 /**
  * The heading, the content of a cell, the cell's CSS classes, and the API's name of the field if the column can be sorted.
- * The classes are "name", "content", "number", "actions", "mono" and "nowrap". A phone shows "lead" beside the first column,
+ * The classes are "name", "key", "content", "number", "actions", "mono" and "nowrap". A phone shows "lead" beside the first column,
  * and hides "minor".
  * @template T
  * @typedef {[string, (row: T) => unknown, string?, string?]} Column

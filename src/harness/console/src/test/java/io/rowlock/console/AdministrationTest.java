@@ -159,9 +159,9 @@ class AdministrationTest extends OnOneNode {
         user.browser().screenshot("parked");
 
         user.press(Objects.requireNonNull(
-                user.browser().find("tbody tr:last-child button.danger").getDomAttribute("aria-label")));
+                user.browser().find("tbody tr:nth-child(3) button.danger").getDomAttribute("aria-label")));
         user.confirm("Discard", "Discarded row");
-        user.awaitRows(1);
+        user.sees(".pager", "of 1");
         user.press(Objects.requireNonNull(user.browser().find("tbody button").getDomAttribute("aria-label")));
         user.confirm("Retry", "to the outbox.");
         Wait.result(kafka.admin()

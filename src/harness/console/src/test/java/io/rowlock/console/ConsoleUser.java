@@ -12,6 +12,7 @@ import java.util.Objects;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.WrapsDriver;
 import org.openqa.selenium.chromium.HasCdp;
+import org.openqa.selenium.interactions.Actions;
 
 /** Uses the console with the keyboard alone: it reaches every control with the Tab key. Not thread-safe. */
 final class ConsoleUser implements AutoCloseable {
@@ -39,7 +40,32 @@ final class ConsoleUser implements AutoCloseable {
     /** Follows a link, or presses a button. */
     void press(String label) {
         tabTo(label);
+        Wait.until(
+                label + " is available",
+                () -> !"true".equals(browser.script("return document.activeElement.ariaDisabled")));
         browser.type(Keys.ENTER);
+    }
+
+    Actions mouse() {
+        return new Actions(((WrapsDriver) browser.find("html")).getWrappedDriver());
+    }
+
+    /** Lets the node handle the next request that produces records, and drops its response. */
+    void loseNextProduceResponse() {
+        browser.script("""
+                const original = fetch
+                window.fetch = async (url, options) => {
+                  const response = await original(url, options)
+                  if (options.method !== 'POST' || !url.endsWith('/records')) return response
+                  window.fetch = original
+                  throw new TypeError('The connection is lost')
+                }""");
+    }
+
+    void useWidth(int pixels) {
+        devTools(
+                "Emulation.setDeviceMetricsOverride",
+                Map.of("width", pixels, "height", 900, "deviceScaleFactor", 1, "mobile", false));
     }
 
     /** Replaces the text of a field. */

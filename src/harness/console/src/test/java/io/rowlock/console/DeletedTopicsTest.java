@@ -26,10 +26,16 @@ class DeletedTopicsTest extends InChromium {
             user.seesRow("orders Complete");
             user.browser().screenshot("deleted-topics");
             user.press("Restore orders");
-            user.press("Restore");
+            user.press("Preview");
             user.sees("dialog [role=alert]", "another topic has the name");
             user.check("Delete the topic that has this name now");
+            user.press("Preview");
+            user.sees("dialog", "retention.ms was the default");
+            user.browser().screenshot("restore-preview");
             user.confirm("Restore", "Started to restore topic orders.");
+            user.seesRow("orders Restored");
+            user.seesRow("retention.ms was the default");
+            user.browser().screenshot("restored");
             user.press("Topics");
             user.seesRow("orders Healthy 1 1 11");
         }
