@@ -10,7 +10,7 @@ public sealed interface Subscription {
 
     /**
      * Subscribes to topics, whose partitions the group assigns. Missing topics are created if the broker allows
-     * auto-creation.
+     * auto-creation. Otherwise, or without the right to create them, the consumer waits for them.
      */
     static Subscription topics(Collection<String> topics) {
         if (topics.isEmpty()) {

@@ -90,6 +90,9 @@ public final class FakeBroker implements PeerNetwork {
     /** The topic's error in its metadata. */
     public ErrorCode topicError = ErrorCode.NONE;
 
+    /** Whether a request that allows auto-creation of the missing topic is denied, as for a client without CREATE. */
+    public boolean deniesCreation;
+
     /** The response delays that differ from {@link #DELAY}. */
     public final Map<ApiKey, Duration> delays = new EnumMap<>(ApiKey.class);
 
@@ -170,10 +173,13 @@ public final class FakeBroker implements PeerNetwork {
                 : request.topics().stream()
                         .map(topic -> String.valueOf(topic.name()))
                         .toList();
+        boolean denied = deniesCreation
+                && request.allowAutoTopicCreation()
+                && topicError == ErrorCode.UNKNOWN_TOPIC_OR_PARTITION;
         MetadataResponseTopic topic = new MetadataResponseTopic()
                 .setName(TOPIC)
                 .setTopicId(describedId == null ? topicId : describedId)
-                .setErrorCode(topicError.code())
+                .setErrorCode((denied ? ErrorCode.TOPIC_AUTHORIZATION_FAILED : topicError).code())
                 .setPartitions(IntStream.range(0, topicError == ErrorCode.NONE ? partitions : 0)
                         .mapToObj(index -> new MetadataResponsePartition()
                                 .setPartitionIndex(index)

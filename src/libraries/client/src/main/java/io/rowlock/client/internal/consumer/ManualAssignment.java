@@ -14,7 +14,7 @@ record ManualAssignment(
 
     @Override
     public void start() {
-        starts.keySet().forEach(partition -> cluster.createIfMissing(partition.topic()));
+        starts.keySet().forEach(partition -> cluster.createIfAllowed(partition.topic()));
         reconciler.assign(starts);
     }
 

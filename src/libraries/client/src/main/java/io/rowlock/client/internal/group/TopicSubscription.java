@@ -56,7 +56,7 @@ public final class TopicSubscription {
 
     public void start() {
         if (subscription instanceof Subscription.Topics topics) {
-            topics.names().forEach(cluster::createIfMissing);
+            topics.names().forEach(cluster::createIfAllowed);
             names = topics.names();
             loop.loop().execute(onChange);
         } else if (subscription instanceof Subscription.Matching matching) {

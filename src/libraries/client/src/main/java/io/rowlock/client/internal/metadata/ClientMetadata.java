@@ -67,6 +67,10 @@ public final class ClientMetadata {
     private final Map<String, Long> lastUsedNanos = new HashMap<>();
     /** The topics that are requested with auto-creation allowed. */
     private final Set<String> toCreate = new HashSet<>();
+    /** Like {@link #toCreate}, but only until the broker denies such a request. */
+    private final Set<String> toCreateIfAllowed = new HashSet<>();
+    /** The topics that have left {@link #toCreateIfAllowed} since the last response for them. */
+    private final Set<String> creationDenied = new HashSet<>();
 
     private final List<Runnable> listeners = new ArrayList<>();
     private int failures;
@@ -126,11 +130,22 @@ public final class ClientMetadata {
         toCreate.add(topic);
     }
 
+    /** Like {@link #createIfMissing}, but a client without the right to create the topic waits for it, and gets no access failure. */
+    public void createIfAllowed(String topic) {
+        toCreateIfAllowed.add(topic);
+    }
+
+    private boolean allowsCreation(String topic) {
+        return toCreate.contains(topic) || toCreateIfAllowed.contains(topic);
+    }
+
     /** Stops requesting a topic until its next lookup. */
     public void forget(String topic) {
         loop.assertOwned();
         lastUsedNanos.remove(topic);
         toCreate.remove(topic);
+        toCreateIfAllowed.remove(topic);
+        creationDenied.remove(topic);
     }
 
     /**
@@ -250,9 +265,9 @@ public final class ClientMetadata {
         lastBroker = broker;
         forgetUnused();
         List<String> missing =
-                lastUsedNanos.keySet().stream().filter(toCreate::contains).toList();
+                lastUsedNanos.keySet().stream().filter(this::allowsCreation).toList();
         List<String> others = lastUsedNanos.keySet().stream()
-                .filter(name -> !toCreate.contains(name))
+                .filter(name -> !allowsCreation(name))
                 .toList();
         CompletionStage<MetadataResponse> responding =
                 missing.isEmpty() ? requestMetadata(broker, others, false) : requestMetadata(broker, missing, true);
@@ -344,6 +359,20 @@ public final class ClientMetadata {
     private boolean update(MetadataResponseTopic response) {
         String name = String.valueOf(response.name());
         ErrorCode error = ErrorCode.forCode(response.errorCode());
+        if (error == ErrorCode.TOPIC_AUTHORIZATION_FAILED
+                && toCreateIfAllowed.remove(name)
+                && !toCreate.contains(name)) {
+            // The broker returns the same error for a missing topic that the client may read but not create.
+            // The next request, without auto-creation, tells the two cases apart.
+            creationDenied.add(name);
+            return false;
+        }
+        if (creationDenied.remove(name) && error == ErrorCode.UNKNOWN_TOPIC_OR_PARTITION) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "Topic {0} does not exist, and the client may not create it. The consumer waits until it is created.",
+                    name);
+        }
         if (error != ErrorCode.NONE) {
             errors.put(name, error);
             if (error == ErrorCode.UNKNOWN_TOPIC_OR_PARTITION) {
