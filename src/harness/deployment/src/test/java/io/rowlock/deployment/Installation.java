@@ -194,7 +194,7 @@ final class Installation implements AutoCloseable {
     @Override
     public void close() {
         System.out.println(kubectl("get", "pods,events", "--output=wide"));
-        kubectl("delete", "statefulsets,jobs", "--all", "--cascade=orphan");
+        kubectl("delete", "statefulsets,deployments,replicasets,jobs", "--all", "--cascade=orphan");
         kubectl("delete", "pods", "--all", "--grace-period=1", TIMEOUT);
     }
 }

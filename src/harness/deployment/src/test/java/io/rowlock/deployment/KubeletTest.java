@@ -2,6 +2,7 @@ package io.rowlock.deployment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rowlock.systemtest.process.CommandResult;
 import io.rowlock.systemtest.process.RunningCommand;
 import io.rowlock.testkit.project.ProjectLayout;
 import io.rowlock.testkit.project.Release;
@@ -12,6 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -156,6 +158,96 @@ class KubeletTest {
                 .contains("may still have replicas");
         assertThat(rowlock.field("statefulset/rowlock", ".spec.replicas")).isEqualTo("3");
         rowlock.kubectl("scale", "statefulset/rowlock", "--replicas=0", "--dry-run=server");
+    }
+
+    /** Runs the commands of docs/deploy/add-a-service.md. */
+    @Test
+    void aSecuredClusterGainsTwoServicesWithoutARestart() throws Exception {
+        Machine.needs("curl", "curl");
+        try (Installation rowlock = new Installation(cluster, "rowlock");
+                Installation prod = new Installation(cluster, "prod")) {
+            ProductionSetup setup = new ProductionSetup(rowlock);
+            AddServicePage page = new AddServicePage(cluster, rowlock, prod);
+            List<String> nodes = nodeContainers(rowlock);
+            assertThat(nodes).hasSize(3).allMatch(node -> node.endsWith(" restarts=0"));
+
+            page.prepareNamespace();
+            assertThat(page.steps()).hasSizeBetween(1, 4);
+            page.add("warehouse");
+            prod.awaitLog("deployment/warehouse", "Topic orders does not exist");
+            page.add("shop");
+
+            assertAnOrderIsShipped(prod);
+            assertThat(rowlock.kubectl("logs", "--selector=app.kubernetes.io/component=node", "--tail=-1"))
+                    .as("The builds' ACLs suffice, except to create a topic that a service only reads")
+                    .doesNotContainPattern(
+                            "event=denied principal=\"User:system:serviceaccount:prod:(shop|warehouse)(?!.*operation=CREATE)");
+            assertAccountsWithoutRightsAreDenied(page, setup);
+            assertThat(nodeContainers(rowlock)).isEqualTo(nodes);
+            assertThat(rowlock.field("statefulset/rowlock", ".metadata.generation"))
+                    .as("No rolling restart is pending")
+                    .isEqualTo("1");
+        }
+    }
+
+    private static List<String> nodeContainers(Installation rowlock) {
+        String line = "{.metadata.uid} {.status.containerStatuses[0].containerID}"
+                + " restarts={.status.containerStatuses[0].restartCount}";
+        return rowlock.kubectl(
+                        "get",
+                        "pods",
+                        "--selector=app.kubernetes.io/component=node",
+                        "--output=jsonpath={range .items[*]}" + line + "{'\\n'}{end}")
+                .lines()
+                .toList();
+    }
+
+    private void assertAnOrderIsShipped(Installation prod) {
+        prod.kubectl("expose", "deployment/shop", "--port=8081");
+        String shop = "http://" + prod.field("service/shop", ".spec.clusterIP") + ":8081";
+        awaitResponse(shop + "/shelf", "\"available\": 40");
+
+        String order = cluster.run(curl("--data", "customer=Ada&item=bread&count=2", shop + "/orders"))
+                .replaceFirst(".*\"id\":\"([^\"]+)\".*", "$1");
+        awaitResponse(shop + "/orders", "\"state\":\"reserved\"");
+        cluster.run(curl("--request", "POST", shop + "/orders/" + order + "/payment"));
+
+        awaitResponse(shop + "/orders", "\"state\":\"shipped\"");
+        awaitResponse(shop + "/shelf", "\"available\": 38");
+        awaitResponse(shop + "/shelf", "\"sold\": 2");
+    }
+
+    private void awaitResponse(String url, String text) {
+        Installation.await(
+                url + " has " + text, () -> cluster.attempt(curl(url)).out().contains(text));
+    }
+
+    private static List<String> curl(String... arguments) {
+        return Stream.concat(Stream.of("curl", "--fail", "--noproxy", "*", "--max-time", "60"), Stream.of(arguments))
+                .toList();
+    }
+
+    private static void assertAccountsWithoutRightsAreDenied(AddServicePage page, ProductionSetup setup) {
+        page.startPod("stranger");
+        String file = " --namespace prod --yes < src/example/shop/target/rowlock.yaml";
+        String attach = "database attach other jdbc:postgresql://db.prod.svc:5432/shop --username shop";
+
+        assertDenied(page.rowlock("stranger", "consume orders --exit"));
+        assertDenied(page.rowlock("stranger", "produce orders <<< forged"));
+        assertDenied(page.rowlock("stranger", "apply -f - --owner order-system/shop" + file));
+        assertDenied(page.rowlock("stranger", attach));
+        // A team's member is no administrator.
+        assertDenied(page.rowlock("pipeline", attach));
+        assertDenied(page.rowlock("pipeline", "database detach shop --force --yes"));
+        assertThat(setup.runAs("admin", "database list"))
+                .contains("shop", "warehouse")
+                .doesNotContain("other");
+    }
+
+    private static void assertDenied(CommandResult result) {
+        assertThat(result.exitCode()).as(result::toString).isEqualTo(4);
+        assertThat(result.err()).contains("AUTHORIZATION_FAILED");
+        assertThat(result.out()).as("Standard output has no warning of the JVM").isEmpty();
     }
 
     @Test

@@ -35,15 +35,43 @@ final class PodImages {
             build(engine, "postgres.Dockerfile", "postgres:17");
             build(engine, "pause.Dockerfile", "pause:test");
             engine.docker("tag", NodeImage.NAME, "rowlock:" + TAG);
-            engine.docker("save", "--output=" + archive, "rowlock:" + TAG, "postgres:17", "pause:test");
+            engine.docker("tag", NodeImage.NAME, documentedName("rowlock"));
+            engine.docker(
+                    "save",
+                    "--output=" + archive,
+                    "rowlock:" + TAG,
+                    "postgres:17",
+                    "pause:test",
+                    documentedName("rowlock"),
+                    buildService(engine, "shop"),
+                    buildService(engine, "warehouse"));
         } catch (NoDockerException e) {
             Assumptions.abort(String.valueOf(e.getMessage()));
         }
     }
 
     private static void build(DockerEngine engine, String file, String image) {
-        Path directory = LocalKubernetes.SCRIPTS;
-        engine.docker("build", "--tag=" + image, "--file=" + directory.resolve(file), directory.toString());
+        build(engine, file, image, LocalKubernetes.SCRIPTS);
+    }
+
+    private static void build(DockerEngine engine, String file, String image, Path context) {
+        engine.docker("build", "--tag=" + image, "--file=" + LocalKubernetes.SCRIPTS.resolve(file), context.toString());
+    }
+
+    /** Returns the name of the image. */
+    private static String buildService(DockerEngine engine, String service) {
+        String image = documentedName(service);
+        build(
+                engine,
+                "service.Dockerfile",
+                image,
+                ProjectLayout.exampleJar(service).resolveSibling(""));
+        return image;
+    }
+
+    /** The name that the manual's commands use, so that they run unchanged. */
+    private static String documentedName(String image) {
+        return "registry.example.com/" + image + ":1";
     }
 
     private static Optional<String> postgresqlVersion() throws IOException {
