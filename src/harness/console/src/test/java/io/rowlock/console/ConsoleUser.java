@@ -41,8 +41,9 @@ final class ConsoleUser implements AutoCloseable {
     void press(String label) {
         tabTo(label);
         Wait.until(
-                label + " is available",
-                () -> !"true".equals(browser.script("return document.activeElement.ariaDisabled")));
+                label + " is not locked",
+                () -> Boolean.FALSE.equals(
+                        browser.script("return document.activeElement.matches('.primary[aria-disabled=true]')")));
         browser.type(Keys.ENTER);
     }
 
