@@ -8,10 +8,11 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Surveys all topics for a request, and stores nothing. Each open console repeats that request, and offset commits wait for its
- * queries. A slow survey is therefore reused for as long as the {@link ConsumerMonitor} would pause after it. Thread-safe.
+ * Surveys all topics for requests, one survey at a time, and stores nothing. Each open console repeats its request, and offset commits
+ * wait for the queries. A slow survey is therefore reused for as long as the {@link ConsumerMonitor} would pause after it. Thread-safe.
  */
 final class WholeSurvey {
     /** A survey whose queries are quicker than this is repeated for each request. */
@@ -23,12 +24,21 @@ final class WholeSurvey {
     private CompletableFuture<List<ConsumerSurvey.Findings>> last = CompletableFuture.completedFuture(List.of());
     private long beganNanos;
 
+    /** Serves the requests that have arrived since the running survey began, because it may miss their callers' changes. */
+    private @Nullable CompletableFuture<List<ConsumerSurvey.Findings>> queued;
+
     WholeSurvey(ConsumerSurvey survey) {
         this.survey = survey;
     }
 
     /** Returns the findings of each part. */
     synchronized CompletionStage<List<ConsumerSurvey.Findings>> run() {
+        if (!last.isDone()) {
+            if (queued == null || queued.isDone()) {
+                queued = last.handle((found, failure) -> found).thenComposeAsync(ended -> runQueued(), survey.thread());
+            }
+            return queued;
+        }
         long now = survey.clock().monotonicNanos();
         if (!isReusable(now - beganNanos)) {
             beganNanos = now;
@@ -46,10 +56,13 @@ final class WholeSurvey {
         return last;
     }
 
+    /** Another request may have begun a survey since the last one ended. */
+    private synchronized CompletionStage<List<ConsumerSurvey.Findings>> runQueued() {
+        queued = null;
+        return last.isDone() ? run() : last;
+    }
+
     private boolean isReusable(long ageNanos) {
-        if (!last.isDone()) {
-            return ageNanos > QUICK.toNanos();
-        }
         long storeNanos = last.isCompletedExceptionally()
                 ? 0
                 : last.join().stream()

@@ -13,7 +13,12 @@ import io.rowlock.testkit.tier.SafetyTier;
 import io.rowlock.testkit.wait.Wait;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.Test;
@@ -69,6 +74,28 @@ class GroupLagsTest extends OnOneNode {
         assertThat(each(page, "/lag")).containsExactly("33", "0");
         assertThat(page.has("warning")).isFalse();
         assertThat(requests).hasValueLessThan(10);
+    }
+
+    @Test
+    void concurrentListsEachSeeTheirOwnReset() throws Exception {
+        api.produce(api.topic("contended", 1), numbered(10));
+        List<Callable<Object>> users = IntStream.range(0, 4)
+                .mapToObj(user -> Executors.callable(() -> {
+                    for (int offset = 0; offset < 10; offset++) {
+                        reset("user-" + user, "{'topic':'contended','to':'%d'}".formatted(offset));
+                        assertThat(each(api.get("/groups?filter=user-" + user), "/lag"))
+                                .containsExactly(Integer.toString(10 - offset));
+                    }
+                }))
+                .toList();
+        ExecutorService threads = Executors.newCachedThreadPool();
+        try {
+            for (Future<Object> done : threads.invokeAll(users)) {
+                done.get();
+            }
+        } finally {
+            threads.shutdown();
+        }
     }
 
     @Test
