@@ -5,6 +5,7 @@ import io.rowlock.broker.consumer.ConsumerKind;
 import io.rowlock.broker.consumer.ConsumerProgress;
 import io.rowlock.broker.consumer.ConsumerStatus;
 import io.rowlock.broker.consumer.ConsumerStore;
+import io.rowlock.broker.coordinator.store.group.LibraryOffsets;
 import io.rowlock.broker.coordinator.store.slot.StoredText;
 import io.rowlock.broker.outbox.source.OutboxSource;
 import io.rowlock.sql.ProgressColumns;
@@ -35,23 +36,24 @@ public record PostgresConsumerStore(DataSource source, StoreThreads threads) imp
                 (group_id, topic_id) IN (SELECT group_id, topic_id FROM rowlock.consumer_position WHERE topic_id = ANY (?) AND next_offset IS NOT NULL),
                 array_agg(partition_index) FILTER (WHERE next_offset >= 0), array_agg(next_offset) FILTER (WHERE next_offset >= 0),
                 bool_or(has_members), coalesce(floor(extract(epoch FROM max(committed_at)) * 1000)::bigint, -1), sum(completed)::bigint,
-                sum(count(*)) OVER (), group_id IN (SELECT group_id FROM rowlock.consumer_group WHERE is_reused)
+                sum(count(*)) OVER (), group_id IN (SELECT group_id FROM rowlock.consumer_group WHERE is_reused),
+                coalesce(array_agg(partition_index) FILTER (WHERE is_mirrored), '{}')
             FROM (
                 SELECT topic_id, group_id, false AS is_queue, partition_index, committed_offset AS next_offset, false AS has_members,
-                    committed_at, 0 AS completed
+                    committed_at, 0 AS completed, metadata = '%s' AS is_mirrored
                 FROM rowlock.group_offset WHERE topic_id = ANY (?)
                 UNION ALL
-                SELECT topic_id, group_id, true, partition_index, start_offset, false, updated_at, completed_count
+                SELECT topic_id, group_id, true, partition_index, start_offset, false, updated_at, completed_count, false
                 FROM rowlock.share_partition WHERE topic_id = ANY (?)
                 UNION ALL
-                SELECT t.topic_id, g.group_id, g.group_type = 'share', NULL, NULL, true, NULL, 0
+                SELECT t.topic_id, g.group_id, g.group_type = 'share', NULL, NULL, true, NULL, 0, false
                 FROM rowlock.consumer_group AS g
                 CROSS JOIN unnest(g.subscribed_topics) AS subscribed (name)
                 JOIN rowlock.topic AS t USING (name)
                 WHERE g.phase <> 'Empty' AND t.topic_id = ANY (?)
                 LIMIT ? + 1
             ) AS parts
-            GROUP BY topic_id, group_id, is_queue""";
+            GROUP BY topic_id, group_id, is_queue""".formatted(LibraryOffsets.SQL);
 
     @Override
     public CompletionStage<List<ConsumerProgress>> progress(Set<UUID> topicIds) {
@@ -82,7 +84,8 @@ public record PostgresConsumerStore(DataSource source, StoreThreads threads) imp
                 kind == ConsumerKind.POSITION ? OutboxSource.CLUSTER : "");
         return ConsumerProgress.of(
                         id, ProgressColumns.offsets(row, 5), row.getBoolean(7), row.getLong(8), row.getLong(9))
-                .withReused(row.getBoolean(11));
+                .withReused(row.getBoolean(11))
+                .withMirrored(Set.of((Integer[]) row.getArray(12).getArray()));
     }
 
     @Override

@@ -48,17 +48,19 @@ public final class ProgressReader {
     /**
      * The consumers of some topics.
      *
+     * @param stored the consumers in attached databases as those have them, whatever their groups say
      * @param unreadDatabases why each has not responded. Its consumers are missing
      * @param unreadTopics those whose consumers have too many offsets, and are missing
      * @param storeNanos how long the groups have taken
      */
     record Reading(
             List<ConsumerProgress> consumers,
+            List<ConsumerProgress> stored,
             Map<String, String> unreadDatabases,
             Set<UUID> unreadTopics,
             long storeNanos) {
         static Reading without(List<TopicInfo> oversized) {
-            return new Reading(List.of(), Map.of(), idsOf(oversized), 0);
+            return new Reading(List.of(), List.of(), Map.of(), idsOf(oversized), 0);
         }
 
         Reading plus(Reading other) {
@@ -66,10 +68,25 @@ public final class ProgressReader {
             databases.putAll(other.unreadDatabases);
             return new Reading(
                     Stream.concat(consumers.stream(), other.consumers.stream()).toList(),
+                    Stream.concat(stored.stream(), other.stored.stream()).toList(),
                     databases,
                     Stream.concat(unreadTopics.stream(), other.unreadTopics.stream())
                             .collect(Collectors.toSet()),
                     storeNanos + other.storeNanos);
+        }
+
+        /** A consumer without Rowlock's libraries ignores a reset, so retention waits for its stored position too. */
+        List<ConsumerProgress> holdersOf(TopicInfo topic) {
+            List<ConsumerProgress> holders = new ArrayList<>(of(topic));
+            Map<ConsumerId, ConsumerProgress> merged =
+                    holders.stream().collect(Collectors.toMap(ConsumerProgress::id, each -> each));
+            for (ConsumerProgress position : stored) {
+                ConsumerProgress shown = merged.get(position.id());
+                if (shown != null && !shown.offsets().equals(position.offsets())) {
+                    holders.add(withOffsets(shown, position.offsets()));
+                }
+            }
+            return holders;
         }
 
         List<ConsumerProgress> of(TopicInfo topic) {
@@ -189,11 +206,9 @@ public final class ProgressReader {
         return store.progress(idsOf(topics)).thenCompose(groups -> {
             long storeNanos = clock.monotonicNanos() - began;
             return Stages.forEach(sources.entrySet(), each -> read(each.getKey(), each.getValue(), topics, unread))
-                    .thenApply(found -> new Reading(
-                            merge(groups, found.stream().flatMap(List::stream).toList()),
-                            new TreeMap<>(unread),
-                            Set.of(),
-                            storeNanos));
+                    .thenApply(found -> found.stream().flatMap(List::stream).toList())
+                    .thenApply(stored ->
+                            new Reading(merge(groups, stored), stored, new TreeMap<>(unread), Set.of(), storeNanos));
         });
     }
 
@@ -240,10 +255,25 @@ public final class ProgressReader {
         return List.copyOf(all.values());
     }
 
+    /** A commit after a stopped consumer's last position is an operator's reset, unless it mirrors a position. The next start stores it. */
     private static ConsumerProgress withGroup(ConsumerProgress positions, ConsumerProgress group) {
         Map<Integer, Long> offsets = new TreeMap<>(group.offsets());
-        offsets.putAll(positions.offsets());
+        boolean mayBeReset = !group.active() && group.committedAtMillis() > positions.committedAtMillis();
+        positions.offsets().forEach((partition, position) -> {
+            if (!mayBeReset
+                    || !offsets.containsKey(partition)
+                    || group.mirrored().contains(partition)) {
+                offsets.put(partition, position);
+            }
+        });
         return ConsumerProgress.of(positions.id(), offsets, group.active(), positions.committedAtMillis(), 0)
                 .withReused(group.reused());
+    }
+
+    private static ConsumerProgress withOffsets(ConsumerProgress consumer, Map<Integer, Long> changed) {
+        Map<Integer, Long> offsets = new TreeMap<>(consumer.offsets());
+        offsets.putAll(changed);
+        return ConsumerProgress.of(consumer.id(), offsets, consumer.active(), consumer.committedAtMillis(), 0)
+                .withReused(consumer.reused());
     }
 }

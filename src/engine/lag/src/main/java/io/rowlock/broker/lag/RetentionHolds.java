@@ -178,7 +178,7 @@ public final class RetentionHolds {
                     if (reading.unreadTopics().contains(topic.id())) {
                         holdEverything(List.of(topic));
                     } else {
-                        RetentionHolds.this.apply(topic, reading.of(topic), deadline);
+                        RetentionHolds.this.apply(topic, reading.holdersOf(topic), deadline);
                     }
                 }
                 return;
@@ -230,7 +230,7 @@ public final class RetentionHolds {
         return reader.read(List.of(topic))
                 .thenApplyAsync(
                         reading -> {
-                            List<ConsumerProgress> holders = reading.consumers().stream()
+                            List<ConsumerProgress> holders = reading.holdersOf(topic).stream()
                                     .filter(each -> each.delaysRecords(settings))
                                     .toList();
                             boolean allKnown = knowsAll(settings, holders)

@@ -2,6 +2,7 @@ package io.rowlock.broker.consumer;
 
 import io.rowlock.broker.config.topic.RetentionConsumers;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * What a database has committed about a consumer.
@@ -14,6 +15,7 @@ import java.util.Map;
  * @param completed the records after a queue's offsets that need no further work
  * @param deadLetterTopic of an inbox, or empty
  * @param reused see {@link TemporaryGroups#isTemporary}
+ * @param mirrored the partitions whose committed offset only shows a position in an application's database
  */
 public record ConsumerProgress(
         ConsumerId id,
@@ -24,7 +26,8 @@ public record ConsumerProgress(
         long completed,
         Waiting waiting,
         String deadLetterTopic,
-        boolean reused) {
+        boolean reused,
+        Set<Integer> mirrored) {
 
     /** The progress of a sink, which is never temporary. */
     public ConsumerProgress(
@@ -36,7 +39,7 @@ public record ConsumerProgress(
             long completed,
             Waiting waiting,
             String deadLetterTopic) {
-        this(id, group, offsets, active, committedAtMillis, completed, waiting, deadLetterTopic, false);
+        this(id, group, offsets, active, committedAtMillis, completed, waiting, deadLetterTopic, false, Set.of());
     }
 
     /** Limits the heap that one read of a database needs. A read with more offsets fails with a {@link TooManyOffsetsException}. */
@@ -55,12 +58,26 @@ public record ConsumerProgress(
     public static ConsumerProgress of(
             ConsumerId id, Map<Integer, Long> offsets, boolean active, long committedAtMillis, long completed) {
         return new ConsumerProgress(
-                id, id.name(), offsets, active, committedAtMillis, completed, Waiting.NONE, "", false);
+                id, id.name(), offsets, active, committedAtMillis, completed, Waiting.NONE, "", false, Set.of());
     }
 
     public ConsumerProgress withReused(boolean isReused) {
         return new ConsumerProgress(
-                id, group, offsets, active, committedAtMillis, completed, waiting, deadLetterTopic, isReused);
+                id, group, offsets, active, committedAtMillis, completed, waiting, deadLetterTopic, isReused, mirrored);
+    }
+
+    public ConsumerProgress withMirrored(Set<Integer> partitions) {
+        return new ConsumerProgress(
+                id,
+                group,
+                offsets,
+                active,
+                committedAtMillis,
+                completed,
+                waiting,
+                deadLetterTopic,
+                reused,
+                Set.copyOf(partitions));
     }
 
     public boolean isTemporary() {

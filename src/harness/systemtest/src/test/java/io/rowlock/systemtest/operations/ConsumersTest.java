@@ -412,4 +412,21 @@ class ConsumersTest {
 
         assertThat(rowlock("topic describe " + topic).out()).doesNotContain("leaving");
     }
+
+    @Test
+    void theLagOfAStoppedConsumerFollowsAReset() {
+        String topic = topic("reset", Map.of());
+        consume(shop, "resetting", topic, 6);
+
+        rowlock("group reset-offsets resetting --topic " + topic + " --to 2 --yes")
+                .expectSuccess();
+
+        assertThat(rowlock("group describe resetting").out()).contains("TOTAL-LAG  8");
+        OffsetAndMetadata mirror = new OffsetAndMetadata(9, "rowlock-sql");
+        Clients.done(admin.alterConsumerGroupOffsets("resetting", Map.of(new TopicPartition(topic, 0), mirror))
+                .all());
+        assertThat(rowlock("group describe resetting").out())
+                .as("a mirrored position is no reset")
+                .contains("TOTAL-LAG  3");
+    }
 }

@@ -7,12 +7,14 @@ import io.rowlock.broker.consumer.ConsumerProgress;
 import io.rowlock.broker.consumer.ConsumerStatus;
 import io.rowlock.broker.consumer.ConsumerStore;
 import io.rowlock.broker.coordinator.store.group.GroupType;
+import io.rowlock.broker.coordinator.store.group.LibraryOffsets;
 import io.rowlock.broker.coordinator.store.group.StoredGroup;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 
@@ -21,6 +23,7 @@ final class InMemoryConsumerStore implements ConsumerStore {
 
     private static final class Found {
         final Map<Integer, Long> offsets = new TreeMap<>();
+        final Set<Integer> mirrored = new TreeSet<>();
         boolean active;
         long committedAtMillis = -1;
         long completed;
@@ -52,7 +55,8 @@ final class InMemoryConsumerStore implements ConsumerStore {
                                     each.getValue().active,
                                     each.getValue().committedAtMillis,
                                     each.getValue().completed)
-                            .withReused(groups.isReused(each.getKey().name())))
+                            .withReused(groups.isReused(each.getKey().name()))
+                            .withMirrored(each.getValue().mirrored))
                     .toList();
         });
     }
@@ -61,6 +65,9 @@ final class InMemoryConsumerStore implements ConsumerStore {
         for (StoredOffset stored : groups.offsetsOf(group.groupId())) {
             Found found = find(all, stored.offset().topicId(), group.groupId(), ConsumerKind.GROUP);
             found.offsets.put(stored.offset().partition(), stored.offset().offset());
+            if (LibraryOffsets.SQL.equals(stored.offset().metadata())) {
+                found.mirrored.add(stored.offset().partition());
+            }
             found.committedAtMillis = Math.max(found.committedAtMillis, groups.committedAtMillis(stored));
         }
         Set<String> subscribed = group.subscribedTopics();
