@@ -25,8 +25,7 @@ export function scheduledTab(scope, name) {
     columns: [
       ['Id', record => record.id, 'name'],
       ['Due', record => timestamp(record.dueMs), 'nowrap'],
-      ['Topic', record => html`${record.topic}${record.partition === null ? nothing : `, partition ${record.partition}`}`, 'name'],
-      ['Role', record => record.role, 'minor'],
+      ['Topic', record => html`${record.topic}${record.partition === null ? nothing : `, partition ${record.partition}`}<br><small class="muted">by ${record.role}</small>`, 'name'],
       ...CONTENT_COLUMNS,
       ['Actions', record => rowButton('Cancel', record.id, () => cancelRecord(name, record)), 'actions lead'],
     ],

@@ -23,6 +23,7 @@ const DETAILS = {
   'under-min-isr': ['Show partitions', '#/partitions'],
   'under-replicated-partitions': ['Show partitions', '#/partitions?state=under-replicated'],
   'long-transaction': ['Show transactions', '#/transactions'],
+  'consumer-stalled': ['Show groups', '#/groups?sort=lagMs&descending=true'],
   'inbox-full': ['Show databases', '#/outboxes'],
   'inbox-stalled': ['Show databases', '#/outboxes'],
   'inbox-keys-held': ['Show databases', '#/outboxes'],

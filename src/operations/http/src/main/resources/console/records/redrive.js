@@ -140,7 +140,8 @@ function redriveMany(topic, title, label, selected) {
     },
   }
 
-  const progress = () => `Sent ${plural(redriven, 'dead letter')}${skipped ? `, and skipped ${count(skipped)}` : ''}.`
+  const sentEarlier = () => (phase === 'done' && letters ? letters.length - redriven - skipped : 0)
+  const progress = () => `Sent ${plural(redriven, 'dead letter')}${skipped ? `, and skipped ${count(skipped)}` : ''}.${sentEarlier() > 0 ? ` An earlier redrive has sent ${count(sentEarlier())}.` : ''}`
 
   openDialog({
     title,

@@ -56,7 +56,10 @@ class ProduceCsvTest extends OnOneNode {
                 Arguments.of("", "the file is empty"),
                 Arguments.of("key,name\n", "line 1: it has no column id. Pass --key-column with one of key, name"),
                 Arguments.of("id,id\n", "two columns have the name id"),
-                Arguments.of("id\n1\n2,3\n", "line 3: its cell 2 has a value"),
+                Arguments.of("id,\n1\n2,3\n", "line 3: its cell 2 has a value"),
+                Arguments.of(
+                        "id\nid;name\n1;Ada\n",
+                        "line 2: it has several cells, but the first row has one. Remove a title"),
                 Arguments.of("id\n1\n\"2\n3\n", "the row from line 3 is not CSV"),
                 Arguments.of("id\nZo\u00eb\n", "line 2: it is not UTF-8. Save the file as CSV UTF-8"),
                 Arguments.of("id\n\"" + ("x".repeat(1023) + "\n").repeat(8193), "longer than 8 MiB"));
@@ -70,7 +73,8 @@ class ProduceCsvTest extends OnOneNode {
                         .start("produce bad --csv --key-column id")
                         .expect(2)
                         .err())
-                .contains(message);
+                .contains(message)
+                .doesNotContain("unchanged");
     }
 
     @Test

@@ -69,7 +69,7 @@ public enum AlertKind {
     DELETION_DELAYED(Severity.WARNING, "Fix what it waits for. See docs/manage/delete-personal-data.md."),
     CONSUMER_STALLED(
             Severity.WARNING,
-            "Find the record that it cannot process, in its log. Delete a group that is no longer used. If it commits rarely, raise consumer.stall.timeout.ms. See docs/manage/consumers.md#problems."),
+            "Find what blocks it with rowlock topic describe, or in its log. Delete a group that is no longer used. If it commits rarely, raise consumer.stall.timeout.ms. See docs/manage/consumers.md#problems."),
     CONSUMER_NEAR_RETENTION(
             Severity.WARNING,
             "Let it catch up, raise the topic's retention, or name it in retention.consumers. See docs/manage/consumers.md#let-retention-wait."),

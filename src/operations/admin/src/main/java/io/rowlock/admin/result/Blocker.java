@@ -106,7 +106,8 @@ public record Blocker(
     public String sentence() {
         String place = " offset " + offset + " of " + topic + "-" + partition;
         if (kind.equals(FAILURE)) {
-            return consumer + " keeps failing at" + place + (exception == null ? "." : ": " + exception);
+            return consumer + " keeps failing at" + place
+                    + (exception == null ? "." : ": " + exception.replaceAll("\\s+", " "));
         }
         return consumer + " cannot read committed records from" + place + " until "
                 + (transactionalId == null

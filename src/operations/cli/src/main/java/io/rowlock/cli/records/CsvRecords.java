@@ -34,6 +34,9 @@ final class CsvRecords implements RecordSource {
     /** Excel's optional first line. */
     private static final Pattern DECLARED_SEPARATOR = Pattern.compile("\"?sep=(.)\"?\n");
 
+    private static final String HEADER_ADVICE =
+            "Remove a title above the columns' names, name the column, or quote the cell that contains a separator";
+
     private final JsonProvider json = JsonProvider.provider();
     private final LineReader lines;
     private final String topic;
@@ -41,6 +44,7 @@ final class CsvRecords implements RecordSource {
     private final CsvSchema schema;
     private final List<String> columns;
     private final int keyIndex;
+    private final boolean hasSeparator;
 
     /** Lines that a stray quote has joined can be several rows. */
     private final Deque<List<String>> parsed = new ArrayDeque<>();
@@ -51,10 +55,12 @@ final class CsvRecords implements RecordSource {
     CsvRecords(LineReader lines, String topic, @Nullable String keyColumn) {
         this.lines = lines;
         this.topic = topic;
+        lines.omitEncodingWarning();
         String text = Objects.requireNonNullElse(nextText(), "");
         Matcher declared = DECLARED_SEPARATOR.matcher(text);
         Matcher first = FIRST_SEPARATOR.matcher(text);
         String separator = declared.matches() ? declared.group(1) : first.lookingAt() ? first.group(1) : ",";
+        hasSeparator = declared.matches() || first.lookingAt();
         schema = CsvSchema.emptySchema().withColumnSeparator(separator.charAt(0));
         if (!declared.matches()) {
             parse(text);
@@ -89,8 +95,7 @@ final class CsvRecords implements RecordSource {
                 value.add(columns.get(i), cell(cells, i));
             } else if (!cell(cells, i).isEmpty()) {
                 throw new IllegalArgumentException(
-                        "its cell " + (i + 1)
-                                + " has a value, but the first row has no name there. Name the column, or quote the cell that contains a separator");
+                        "its cell " + (i + 1) + " has a value, but the first row has no name there. " + HEADER_ADVICE);
             }
         }
         String key = keyIndex < 0 ? "" : cell(cells, keyIndex);
@@ -107,6 +112,9 @@ final class CsvRecords implements RecordSource {
 
     private @Nullable List<String> nextRow() {
         for (String text; parsed.isEmpty() && (text = nextText()) != null; ) {
+            if (!hasSeparator && FIRST_SEPARATOR.matcher(text).lookingAt()) {
+                throw new IllegalArgumentException("it has several cells, but the first row has one. " + HEADER_ADVICE);
+            }
             parse(text);
         }
         return parsed.poll();

@@ -218,6 +218,10 @@ public final class ProduceCommand extends ClientCommand implements Callable<Inte
                             .sum();
             unsent.add(new Line(line, bytes, finish.apply(record)));
         } catch (IllegalArgumentException e) {
+            if (csv) {
+                throw new IllegalArgumentException(
+                        e.getMessage() + ". Cells are strings, so use JSON lines for a schema with other types", e);
+            }
             if (fromJson || separator != null || !isBlank(record.value())) {
                 throw e;
             }

@@ -53,6 +53,11 @@ public final class LineReader {
         return number;
     }
 
+    /** For a caller that rejects a line that is not UTF-8. */
+    public void omitEncodingWarning() {
+        warned = true;
+    }
+
     /** Whether {@link #next} has a line without waiting for input. */
     public boolean hasBufferedLine() {
         for (int i = unread.limit() - 1; i >= unread.position(); i--) {
@@ -146,7 +151,7 @@ public final class LineReader {
         if (!warned && !Arrays.equals(new String(bytes, UTF_8).getBytes(UTF_8), bytes)) {
             warned = true;
             warnings.accept("Line " + number + " is not UTF-8, and its bytes are used unchanged. If the input is text,"
-                    + " convert it first, for example with iconv -f latin1 -t utf-8.");
+                    + " convert it first, for example with iconv -f windows-1252 -t utf-8.");
         }
         return bytes;
     }

@@ -25,6 +25,7 @@ class SelectedRecordsTest extends OnOneNode {
             assertThat(search.next("end").data().at("/progress/matches").asInt())
                     .isEqualTo(5);
         }
+        api.expect(400, "GET", topic + "/search?q=v&direction=backward&" + period, "");
         JsonNode page = api.get(topic + "/records?" + period);
         assertThat(each(page, "/value/text")).containsExactly("v2", "v3", "v4", "v5", "v6");
         assertThat(page.get("more").asBoolean()).isFalse();

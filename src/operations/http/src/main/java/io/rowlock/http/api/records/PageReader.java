@@ -5,6 +5,7 @@ import io.rowlock.admin.json.Schema;
 import io.rowlock.client.IncomingRecord;
 import io.rowlock.http.api.request.Call;
 import io.rowlock.http.api.request.Parameter;
+import io.rowlock.http.api.request.Parameters;
 import java.util.List;
 import java.util.Set;
 
@@ -35,9 +36,17 @@ final class PageReader {
 
     private PageReader() {}
 
+    static boolean isBackward(Parameters parameters) {
+        boolean backward = parameters.get(DIRECTION).equals("backward");
+        if (backward && parameters.find(Selection.FROM) != null && parameters.find(Selection.UNTIL) != null) {
+            throw parameters.invalid("until", "cannot end a backward read from a position: read a period forward");
+        }
+        return backward;
+    }
+
     static RecordPage read(Call call, RecordJson json) {
         int limit = call.parameters().get(LIMIT);
-        boolean backward = call.parameters().get(DIRECTION).equals("backward");
+        boolean backward = isBackward(call.parameters());
         Selection selection = new Selection(call, backward ? Position.LATEST : Position.EARLIEST);
         MergedScan scan = new MergedScan(selection.scan(), selection.locate(), backward);
         List<IncomingRecord> records = scan.readPage(limit, FIRST_WINDOW_MAX);

@@ -61,7 +61,7 @@ final class Search implements EventSource {
         if (query.isEmpty()) {
             throw call.parameters().invalid("q", "is missing: give q, where, or both");
         }
-        backward = call.parameters().get(PageReader.DIRECTION).equals("backward");
+        backward = PageReader.isBackward(call.parameters());
         selection = new Selection(call, backward ? Position.LATEST : Position.EARLIEST);
         starts = selection.locate();
         scan = new MergedScan(selection.scan(), starts, backward);

@@ -35,8 +35,7 @@ final class Selection {
             "partitions",
             CURSOR_LENGTH_MAX,
             "Numbers and ranges, such as `0,4-7`. Default is all. A request can read 2,000 partitions.");
-    private static final Parameter<Position> FROM =
-            Parameter.of("from", Position.class, "The start in each partition.");
+    static final Parameter<Position> FROM = Parameter.of("from", Position.class, "The start in each partition.");
     private static final Parameter<String> CURSOR = Parameter.text(
             "cursor",
             CURSOR_LENGTH_MAX,
