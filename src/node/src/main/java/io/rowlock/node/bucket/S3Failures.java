@@ -57,7 +57,7 @@ final class S3Failures {
         for (String key : Arrays.asList(settings.secretKey(), settings.accessKey())) {
             text = key == null ? text : text.replace(key, "***");
         }
-        text = text.replaceAll("eyJ[\\w.-]+|(?=\\d*[A-Z])[A-Z0-9]{20,}|[A-Za-z0-9+/=]{40,}", "***")
+        text = text.replaceAll("eyJ[\\w.-]+|(?=\\d*[A-Z])[A-Z0-9]{20,}|(?=[\\d+/=]*[A-Za-z])[A-Za-z0-9+/=]{40,}", "***")
                 .replaceAll("\\p{C}", " ");
         return text.substring(0, Math.min(text.length(), lengthMax));
     }

@@ -322,10 +322,10 @@ class NodeProcessIT {
     }
 
     @Test
-    void aVariableThatKubernetesInjectsIsAWarning() throws Exception {
+    void aVariableThatKubernetesInjectsIsNoSetting() throws Exception {
         try (NodeProcess node = NodeProcess.start(directory, Map.of("ROWLOCK_PORT", "tcp://10.0.0.1:9092"))) {
             node.awaitReady();
-            assertThat(node.output()).anyMatch(line -> line.contains("WARN") && line.contains("ROWLOCK_PORT"));
+            assertThat(node.output()).noneMatch(line -> line.contains("ROWLOCK_PORT"));
             node.terminate();
         }
     }

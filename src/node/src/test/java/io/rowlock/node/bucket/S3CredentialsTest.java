@@ -188,7 +188,7 @@ class S3CredentialsTest {
     }
 
     private Path useWebIdentity() throws IOException {
-        Path token = Files.writeString(directory.resolve("12345678901234567890.token"), TOKEN);
+        Path token = Files.writeString(directory.resolve("1234567890123456789012345678901234567890.token"), TOKEN);
         set("aws.webIdentityTokenFile", token.toString());
         set("aws.roleArn", ROLE);
         return token;
