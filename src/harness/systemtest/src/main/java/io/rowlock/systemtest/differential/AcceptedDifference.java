@@ -15,10 +15,11 @@ public enum AcceptedDifference {
             "only supported APIs are advertised",
             d -> d.api().equals("ApiVersions") && d.path().equals("api_keys[]") && isAbsent(d.rowlock())),
     OWN_APIS(
-            "ApiVersions lists the API keys 1030, 1031, 1035 to 1038, 1040, 1041, 1043, 1044, 1047, 1049, 1050 and 1053",
+            "ApiVersions lists the API keys 1030, 1031, 1035 to 1038, 1040, 1041, 1043, 1044, 1047, 1049, 1050, 1053, "
+                    + "1060, 1061 and 1063",
             "these APIs serve the command line, and clients ignore keys that they do not know",
             d -> d.api().equals("ApiVersions")
-                    && d.element().matches("103[015678]|104[013479]|105[03]")
+                    && d.element().matches("103[015678]|104[013479]|105[03]|106[013]")
                     && isAbsent(d.kafka())),
     FEATURES(
             "ApiVersions lists other features",
