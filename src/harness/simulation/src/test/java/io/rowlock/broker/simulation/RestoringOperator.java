@@ -167,12 +167,16 @@ final class RestoringOperator {
     }
 
     private List<PartitionView> leaders(TopicInfo topic) {
+        return views(topic)
+                .filter(view -> view.status() == PartitionView.Status.LEADING)
+                .toList();
+    }
+
+    private Stream<PartitionView> views(TopicInfo topic) {
         return cluster.nodes.stream()
                 .flatMap(node -> Stream.ofNullable(node.run()))
                 .flatMap(run -> Stream.ofNullable(run.replica(topic.id(), 0)))
-                .map(Partition::view)
-                .filter(view -> view.status() == PartitionView.Status.LEADING)
-                .toList();
+                .map(Partition::view);
     }
 
     private void produce(TopicInfo topic) {
@@ -251,7 +255,10 @@ final class RestoringOperator {
                 && bucket.objects.keys().stream()
                         .noneMatch(key -> key.contains("/deleted/")
                                 || (key.contains("/partitions/")
-                                        && !key.contains(topic.id().toString())));
+                                        && !key.contains(topic.id().toString())
+                                        // The idle topic has a chunk after an election that skipped offsets.
+                                        && !key.contains(
+                                                cluster.topicInfo().id().toString())));
     }
 
     private boolean mayHaveLostItsLogs(TopicInfo topic) {
@@ -314,6 +321,8 @@ final class RestoringOperator {
     @Override
     public String toString() {
         MetadataImage image = cluster.image();
-        return image.topic(TOPIC) + " " + TopicRestore.in(image) + " " + BackupState.in(image);
+        TopicInfo topic = image.topic(TOPIC);
+        List<PartitionView> views = topic == null ? List.of() : views(topic).toList();
+        return topic + " " + views + " " + TopicRestore.in(image) + " " + BackupState.in(image) + " " + Loss.in(image);
     }
 }
