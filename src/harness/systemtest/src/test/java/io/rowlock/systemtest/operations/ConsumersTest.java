@@ -210,6 +210,23 @@ class ConsumersTest {
         topics.values().forEach(topic -> Wait.until(topic + " expires", () -> start(topic) == 10));
     }
 
+    @Test
+    void retentionWaitsForTheStoredPositionAfterAReset() {
+        String topic = topic("skipped", Map.of("retention.ms", "1", "retention.consumers", "skipping"));
+        consume(shop, "skipping", topic, 8);
+        rowlock("group reset-offsets skipping --topic " + topic + " --to 10 --yes")
+                .expectSuccess();
+        assertThat(rowlock("group describe skipping").out()).contains("TOTAL-LAG  0");
+
+        String witness = topic("reset-witness", Map.of("retention.ms", "1", "retention.consumers", "quick"));
+        commit("quick", witness, 10);
+        Wait.until("retention has run", () -> start(witness) == 10);
+        assertThat(start(topic)).isZero();
+
+        consume(shop, "skipping", topic, 9);
+        Wait.until(topic + " expires", () -> start(topic) == 10);
+    }
+
     private KafkaConsumer<String, String> stockConsumer(String group, String topic, Map<String, Object> further) {
         Map<String, Object> settings = new HashMap<>(further);
         settings.putAll(Map.of("bootstrap.servers", node.bootstrap(), "group.id", group));
