@@ -6,7 +6,7 @@
 
   <groupId>io.rowlock</groupId>
   <artifactId>rowlock</artifactId>
-  <version>1.2.0</version>
+  <version>2.0.0</version>
   <packaging>pom</packaging>
   <name>Rowlock</name>
   <description>A distributed, durable log for every Kafka client, coordinated by row locks in PostgreSQL</description>

@@ -7,7 +7,7 @@
   <!-- No parent, so that Flink gets the kafka-clients that it was released with. Not a module: the test that needs it builds it. -->
   <groupId>io.rowlock</groupId>
   <artifactId>rowlock-flink-peer</artifactId>
-  <version>1.2.0</version>
+  <version>2.0.0</version>
   <packaging>pom</packaging>
   <name>Rowlock :: flink-peer</name>
   <description>Apache Flink with its Kafka connector, gathered in target/libs: the class path of its recipe</description>

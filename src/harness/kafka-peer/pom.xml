@@ -7,7 +7,7 @@
   <!-- No parent: the platform's managed versions must not reach into what Apache Kafka published for itself. -->
   <groupId>io.rowlock</groupId>
   <artifactId>rowlock-kafka-peer</artifactId>
-  <version>1.2.0</version>
+  <version>2.0.0</version>
   <packaging>pom</packaging>
   <name>Rowlock :: kafka-peer</name>
   <description>Apache Kafka's own broker, tools, Streams and Connect, gathered in target/libs and run as processes: what Rowlock is tested and measured against</description>

@@ -5,7 +5,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>io.rowlock</groupId>
   <artifactId>rowlock-keycloak-peer</artifactId>
-  <version>1.2.0</version>
+  <version>2.0.0</version>
   <packaging>pom</packaging>
   <description>Unpacks Keycloak for its system test</description>
 

@@ -7,7 +7,7 @@
   <!-- No parent, so that Spark gets the kafka-clients that it was released with. Not a module: the test that needs it builds it. -->
   <groupId>io.rowlock</groupId>
   <artifactId>rowlock-spark-peer</artifactId>
-  <version>1.2.0</version>
+  <version>2.0.0</version>
   <packaging>pom</packaging>
   <name>Rowlock :: spark-peer</name>
   <description>Apache Spark with its Kafka connector, gathered in target/libs: the class path of its recipe</description>

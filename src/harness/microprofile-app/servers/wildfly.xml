@@ -5,7 +5,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>io.rowlock</groupId>
   <artifactId>rowlock-wildfly-peer</artifactId>
-  <version>1.2.0</version>
+  <version>2.0.0</version>
   <packaging>pom</packaging>
   <description>Unpacks WildFly for its system test</description>
 
