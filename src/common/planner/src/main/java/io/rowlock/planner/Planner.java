@@ -9,6 +9,8 @@ import java.util.stream.IntStream;
 /**
  * Plans a rebalance or a drain. It empties the leaving nodes, evens out the replicas, and then evens out the preferred leaders. The
  * result depends only on the input, and a plan for that result is empty. So an interrupted run needs no stored plan.
+ *
+ * <p>A plan may have more moves than needed, especially with racks or cordoned nodes.
  */
 public final class Planner<P> {
 

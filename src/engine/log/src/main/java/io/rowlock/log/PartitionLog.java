@@ -32,6 +32,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>That rollback truncates the log to its last published batch, syncs it, and rebuilds the producer state. Without
  * the sync, a crash could bring back the bytes of the failed write after newer ones.
+ *
+ * <p>An idle log releases its in-memory indexes and its file handle. A new leader epoch is written only with its first
+ * record, and a shutdown syncs only unsynced data. The cost of a restart therefore depends more on recent writes than
+ * on the number of partitions.
  */
 public final class PartitionLog {
 

@@ -12,6 +12,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The node that serves a database renews its lease every 2 s. An application's role may not read the lease, so this watches
  * PostgreSQL's count of the writes to its table. Every role can read that count, with the SQL of every release.
+ *
+ * <p>The count needs the setting {@code track_counts}, which is on by default.
  */
 public final class RelayWatch {
 

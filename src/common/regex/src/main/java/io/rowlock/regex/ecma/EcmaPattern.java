@@ -6,6 +6,9 @@ import java.util.function.LongConsumer;
 /**
  * A regular expression that matches as in ECMA-262 with the flag {@code u}, so a character is a code point. As in a
  * browser, any punctuation may be escaped, and a brace that starts no count stands for itself. Thread-safe.
+ *
+ * <p>The patterns of JSON Schema need this matcher, which limits its steps. RE2 lacks their lookarounds and large
+ * counts, and the JDK's matcher has no bound on its time or stack.
  */
 public final class EcmaPattern {
 

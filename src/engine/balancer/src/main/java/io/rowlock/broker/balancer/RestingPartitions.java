@@ -24,6 +24,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Remembers when each partition was last placed, so that the balancer neither oscillates nor undoes an operator's choice at once.
  * A placement did not consider the nodes that join or leave later, so such a change ends all rests. Thread-safe.
+ *
+ * <p>The times are only in memory. A restarted node therefore waits for a whole rest, unless the set of nodes has
+ * changed.
  */
 final class RestingPartitions {
 

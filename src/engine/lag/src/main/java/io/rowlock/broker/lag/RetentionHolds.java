@@ -35,6 +35,9 @@ import org.jspecify.annotations.Nullable;
  * <p>A group commits for the first time, and retention then deletes by what it had read earlier. Each round of retention therefore
  * begins with {@link #refresh}. The bucket expires the records of tiered topics at its own times, so those are polled, as are the topics
  * that name consumers.
+ *
+ * <p>A stopped consumer applies a reset of its group only when it starts. The survey therefore prefers such a commit to
+ * an older stored position, while retention waits for both.
  */
 public final class RetentionHolds {
 

@@ -14,7 +14,12 @@ import io.rowlock.broker.config.topic.TopicConfigs;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Describes the values that follow from the number and the state of the nodes. */
+/**
+ * Describes the values that follow from the number and the state of the nodes.
+ *
+ * <p>DescribeConfigs lists {@code lowest.replication.factor} and {@code demoted.node.ids} only to a request that names
+ * them, as the command line's planner does.
+ */
 public final class ReplicaValues {
 
     private static final Setting LOWEST_FACTOR = Setting.named("lowest.replication.factor", SettingType.INT, null)

@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The name is in the payload and not in a header, so that SQL can write and query it. It has no package, because each service has
  * its own copy of the classes. A hierarchy that the application has configured in its library is left to that library. Thread-safe.
+ *
+ * <p>The name belongs to the value's class, so a producer of one subtype writes it too. A key of one subtype does not
+ * get it, because other bytes would select another partition.
  */
 public abstract class SealedJson {
 

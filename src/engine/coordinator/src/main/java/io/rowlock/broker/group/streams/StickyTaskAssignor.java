@@ -16,6 +16,8 @@ import java.util.stream.Collectors;
 /**
  * Assigns tasks evenly, and within that limit to members that have their state. The members' numbers of active tasks differ by
  * at most 1, and so do their numbers of stateful active tasks. All copies of a task are in different processes.
+ *
+ * <p>As in Kafka 4.4, it uses neither warm-up tasks nor client tags.
  */
 final class StickyTaskAssignor {
 

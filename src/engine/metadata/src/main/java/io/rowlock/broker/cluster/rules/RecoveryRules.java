@@ -22,6 +22,8 @@ import org.jspecify.annotations.Nullable;
  * Elects leaders for partitions that recover after a {@linkplain RestoreRules restore}; see {@link RecoveryStore}.
  *
  * <p>{@link LogRanking} chooses the log. It has every acknowledged record only if no replica is missing.
+ *
+ * <p>If the winner has died since it reported, the partition waits for it.
  */
 final class RecoveryRules {
 

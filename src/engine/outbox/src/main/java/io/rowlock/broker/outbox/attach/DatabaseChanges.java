@@ -25,6 +25,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * Serves AlterDatabase, on the node that receives it. A change is one metadata transaction, which fails if another change has
  * invalidated its checks. The client then repeats the request. Thread-safe and non-blocking.
+ *
+ * <p>An attachment installs the functions before it stores the entry, so a crash in between leaves only the functions.
+ * The response waits until the running nodes have applied the entry and have its key. Requests need {@code
+ * rowlock.defaults.version=1}, because a node of release 1.2.0 would delete a topic without looking for the database's
+ * consumers.
  */
 final class DatabaseChanges {
 

@@ -23,6 +23,9 @@ import java.util.stream.Collectors;
 /**
  * Periodically checkpoints each log's recovery point and high watermark, so that recovery after a crash scans only
  * newer data. Runs one round at a time.
+ *
+ * <p>A round spreads its syncs over time. A thousand partitions would otherwise sync their indexes at once, and delay
+ * the journal.
  */
 public final class Checkpointer {
 

@@ -29,6 +29,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Periodically deletes the segments that are past retention. The check runs on a pool thread and reads the published
  * views, so a partition with nothing to delete costs its owner nothing. Runs one round at a time.
+ *
+ * <p>While its own disk is full, or a node is demoted for a full disk, a node checks every 2 s. It can then delete part
+ * of a segment.
  */
 public final class RetentionTask {
 

@@ -13,7 +13,11 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Checks that the declarations of a team's member change nothing outside the team. */
+/**
+ * Checks that the declarations of a team's member change nothing outside the team.
+ *
+ * <p>A member adopts no ACL and declares no DENY, or it could remove or override another owner's grant.
+ */
 record TeamCheck(StoredEntries stored, Declared declared, TeamRights rights) {
 
     /** The most ACLs, topics and subjects of a team, each. Otherwise one team could use up the cluster's limits. */
