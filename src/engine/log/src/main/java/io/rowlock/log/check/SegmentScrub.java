@@ -18,6 +18,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Verifies one segment of an open log and its indexes, step by step. The result is void if the segment has left the log meanwhile. Not
  * thread-safe, and blocks on the disk.
+ *
+ * <p>It reads through the page cache, so it finds damage beneath a cached page only after that page is evicted. In a compacted
+ * segment, it cannot verify where an aborted transaction began. A start does not notice a changed leader epoch in a log's last batch.
  */
 public final class SegmentScrub {
     /** Further damage extends the last range. */

@@ -37,6 +37,9 @@ import org.jspecify.annotations.Nullable;
  * <p>When it copies all closed segments of a compacted log, the source keeps its tombstones until a minute after the
  * last read. The replica could otherwise copy a value and miss its tombstone. All segments are swapped at once, because
  * a crash would otherwise leave a mix of two compactions.
+ *
+ * <p>If missing first segments had gaps, the unrepairable range can include offsets that never had records. A drop re-creates
+ * the marker of a link's promotion or gap, unless another one follows before the next producer snapshot.
  */
 final class SegmentRepair {
     private static final System.Logger LOG = System.getLogger(SegmentRepair.class.getName());
