@@ -37,7 +37,7 @@ class AttributesPageTest {
         parts.put("attributes", table(Direction.INCOMING_AND_OUTGOING));
         parts.put("outgoing-attributes", table(Direction.OUTGOING));
         parts.put("incoming-attributes", table(Direction.INCOMING));
-        parts.put("contract-cases", ContractCases.table());
+        parts.put("contract-cases", ContractCases.list());
         GeneratedParts page =
                 new GeneratedParts(ProjectLayout.root().resolve("docs/reference/connector-attributes.md"));
         String expected = page.with(parts);

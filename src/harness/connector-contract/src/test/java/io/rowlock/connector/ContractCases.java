@@ -1,7 +1,8 @@
 package io.rowlock.connector;
 
+import static java.util.stream.Collectors.joining;
+
 import io.rowlock.embedded.junit.WithRowlock;
-import io.rowlock.testkit.docs.MarkdownTable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.Method;
@@ -17,7 +18,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Lists this module's test cases, and the connectors on which each runs. Contract cases run on both. */
+/** Lists this module's contract cases, which run on both Rowlock's and SmallRye's connector. */
 final class ContractCases {
 
     private static final String OTHER = "SmallRyeKafka";
@@ -27,22 +28,13 @@ final class ContractCases {
 
     private ContractCases() {}
 
-    static String table() {
+    static String list() {
         ContractCases found = new ContractCases();
         testClasses().forEach(found::add);
-        MarkdownTable table = new MarkdownTable("case", "`rowlock`", "`smallrye-kafka`");
-        // First what both do.
-        found.cases.forEach((name, through) -> {
-            if (through.size() == 2) {
-                table.row(name, "yes", "yes");
-            }
-        });
-        found.cases.forEach((name, through) -> {
-            if (through.size() == 1) {
-                table.row(name, through.contains(OTHER) ? "" : "yes", through.contains(OTHER) ? "yes" : "");
-            }
-        });
-        return table.toString();
+        return found.cases.entrySet().stream()
+                .filter(each -> each.getValue().size() == 2)
+                .map(each -> "- " + each.getKey() + "\n")
+                .collect(joining());
     }
 
     /** Those that run applications. */

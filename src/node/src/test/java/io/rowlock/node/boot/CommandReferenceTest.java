@@ -13,6 +13,7 @@ import java.io.OutputStream;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -36,6 +37,13 @@ class CommandReferenceTest {
 
     /** A command that shares this many options with an earlier one refers to it instead of repeating them. */
     private static final int SHARED_OPTIONS_MIN = 3;
+
+    /** The written part of the page explains the options with these texts, so a synopsis only names them. */
+    private static final Set<String> USUAL_OPTIONS =
+            Set.of("Say what would change, and change nothing.", "Do not ask for confirmation.");
+
+    /** A parameter's description that adds nothing to the synopsis, such as "The topic." */
+    private static final Pattern OBVIOUS = Pattern.compile("(The|A) [a-z]+\\.");
 
     /** The help names pages by their paths. The written part of the page links to them instead. */
     private static final Pattern PAGE_NAME = Pattern.compile(" See docs/\\S+");
@@ -109,10 +117,16 @@ class CommandReferenceTest {
     private static String section(String level, CommandSpec command, List<CommandSpec> earlier) {
         List<String> blocks = new ArrayList<>();
         blocks.add(level + " " + name(command));
-        blocks.add(text(command.usageMessage().description()));
+        // The index has the summary of a command that only groups others.
+        String[] description = command.usageMessage().description();
+        int skipped = command.subcommands().isEmpty() ? 0 : 1;
+        blocks.add(text(Arrays.copyOfRange(description, skipped, description.length)));
         blocks.add(text(command.usageMessage().footer()));
         if (command.subcommands().isEmpty()) {
-            blocks.add("```text\n" + synopsis(command) + "\n```");
+            String synopsis = synopsis(command);
+            if (!synopsis.replace(" [OPTION]...", "").equals(command.qualifiedName())) {
+                blocks.add("```text\n" + synopsis + "\n```");
+            }
             blocks.addAll(arguments(command, earlier));
             blocks.add(exitCodes(command));
         }
@@ -132,7 +146,10 @@ class CommandReferenceTest {
         options.stream()
                 .filter(OptionSpec::required)
                 .forEach(option -> words.add(option.longestName() + " " + option.paramLabel()));
-        if (!options.stream().allMatch(OptionSpec::required)) {
+        options.stream()
+                .filter(CommandReferenceTest::isUsual)
+                .forEach(option -> words.add("[" + option.longestName() + "]"));
+        if (options.stream().anyMatch(option -> !option.required() && !isUsual(option))) {
             words.add("[OPTION]...");
         }
         for (PositionalParamSpec parameter : command.positionalParameters()) {
@@ -144,7 +161,9 @@ class CommandReferenceTest {
 
     private static List<String> arguments(CommandSpec command, List<CommandSpec> earlier) {
         List<ArgSpec> arguments = new ArrayList<>(command.positionalParameters());
+        arguments.removeIf(each -> OBVIOUS.matcher(text(each.description())).matches());
         arguments.addAll(ownOptions(command));
+        String reference = "";
         for (CommandSpec other : earlier) {
             List<String> rows =
                     ownOptions(other).stream().map(CommandReferenceTest::row).toList();
@@ -154,10 +173,18 @@ class CommandReferenceTest {
                             .toList()
                             .containsAll(rows)) {
                 arguments.removeIf(argument -> rows.contains(row(argument)));
-                return List.of(table(arguments), "The command takes all options of " + link(other) + ".");
+                reference = "The command takes all options of " + link(other) + ".";
+                break;
             }
         }
-        return List.of(table(arguments));
+        if (command.usageMessage().customSynopsis().length == 0) {
+            arguments.removeIf(CommandReferenceTest::isUsual);
+        }
+        return List.of(table(arguments), reference);
+    }
+
+    private static boolean isUsual(ArgSpec argument) {
+        return USUAL_OPTIONS.contains(text(argument.description()));
     }
 
     private static List<OptionSpec> ownOptions(CommandSpec command) {

@@ -181,14 +181,18 @@ public class CompatibilityTest {
     }
 
     private String apis() {
-        MarkdownTable table =
-                new MarkdownTable("key", "API", "versions", "stable versions of Kafka " + AppInfoParser.getVersion());
-        served.forEach((api, versions) -> table.row(
-                Short.toString(api.id),
-                api.name,
-                versions.minVersion() + " to " + versions.maxVersion(),
-                api.oldestVersion() + " to " + api.latestVersion(false)));
-        return table.toString();
+        MarkdownTable table = new MarkdownTable("key", "API", "versions");
+        served.forEach((api, versions) -> {
+            String ours = range(versions.minVersion(), versions.maxVersion());
+            String kafkas = range(api.oldestVersion(), api.latestVersion(false));
+            String difference = ours.equals(kafkas) ? "" : " (Kafka: " + kafkas + ")";
+            table.row(Short.toString(api.id), api.name, ours + difference);
+        });
+        return "Unless noted, these are all stable versions of Kafka " + AppInfoParser.getVersion() + ".\n\n" + table;
+    }
+
+    private static String range(short first, short last) {
+        return first == last ? Short.toString(first) : first + " to " + last;
     }
 
     private static String apisNotServed() {

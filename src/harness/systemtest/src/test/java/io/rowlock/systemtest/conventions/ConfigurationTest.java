@@ -33,6 +33,7 @@ import org.junit.jupiter.api.Test;
 class ConfigurationTest {
     private static final String NOT_USED = " is not used by Rowlock: ";
     private static final Pattern OURS = Pattern.compile("rowlock\\.[a-z.<>-]*[a-z]");
+    private static final Pattern DEFAULT_OF = Pattern.compile("^(The default of the \\w+ setting) (\\S+)\\. .*");
 
     @Test
     void thePageSaysWhatTheNodeSays() {
@@ -69,8 +70,13 @@ class ConfigurationTest {
                         "`" + setting.name() + "`",
                         CompatibilityTest.code(Objects.requireNonNullElse(setting.defaultValue(), "")),
                         BrokerConfigs.isDynamic(setting.name()) ? "yes" : "no",
-                        setting.fullDocumentation()));
+                        withoutRepetition(setting.fullDocumentation())));
         return table.toString();
+    }
+
+    /** The tables of topic and group settings already have the meaning of a default. */
+    private static String withoutRepetition(String documentation) {
+        return DEFAULT_OF.matcher(documentation).replaceFirst("$1 `$2`.");
     }
 
     private static String topicSettings() {
