@@ -137,8 +137,8 @@ import org.eclipse.microprofile.reactive.messaging.spi.Connector;
         direction = OUTGOING,
         defaultValue = "all",
         description =
-                "When a record is acknowledged: `all` waits for all in-sync replicas and is idempotent, `1` waits "
-                        + "only for the leader")
+                "When a record is acknowledged: `all` waits for all in-sync replicas and is idempotent. `1` is not "
+                        + "idempotent, and Rowlock waits as for `all` unless its durability is `async`")
 @ConnectorAttribute(
         name = "compression.type",
         type = "string",
