@@ -235,10 +235,11 @@ public class CompatibilityTest {
         Map<String, Set<String>> versions = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         proofs().forEach(proof -> versions.computeIfAbsent(proof.client(), client -> new TreeSet<>())
                 .add(proof.version()));
-        MarkdownTable table = new MarkdownTable("client, tool or engine", "versions", "checked by", "note");
-        versions.forEach((client, tested) -> table.row(client, String.join("; ", tested), "running it", ""));
-        rows(KafkaToolListTest.resource("/tools-not-run.csv")).forEach(row -> table.row(row.toArray(String[]::new)));
-        return table.toString();
+        MarkdownTable run = new MarkdownTable("client, tool or engine", "versions");
+        versions.forEach((client, tested) -> run.row(client, String.join("; ", tested)));
+        MarkdownTable notRun = new MarkdownTable("tool", "versions", "checked by", "note");
+        rows(KafkaToolListTest.resource("/tools-not-run.csv")).forEach(row -> notRun.row(row.toArray(String[]::new)));
+        return run + "\nThe following have never been run with Rowlock:\n\n" + notRun;
     }
 
     private static String clientTests() {

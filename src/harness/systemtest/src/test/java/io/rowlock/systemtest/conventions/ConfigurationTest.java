@@ -43,7 +43,8 @@ class ConfigurationTest {
         parts.put("topic-settings", topicSettings());
         parts.put("group-settings", groupSettings());
         parts.put("kafka-names", kafkaNames());
-        parts.put("inactive-settings", inactiveSettings());
+        parts.put("inactive-settings", inactiveSettings(true));
+        parts.put("default-only-settings", inactiveSettings(false));
         GeneratedParts page = new GeneratedParts(ProjectLayout.root().resolve("docs/reference/configuration.md"));
         String expected = page.with(parts);
         if (Boolean.getBoolean("rowlock.docs.write")) {
@@ -109,18 +110,15 @@ class ConfigurationTest {
         return table.toString();
     }
 
-    private static String inactiveSettings() {
-        MarkdownTable table = new MarkdownTable("settings", "accepted values", "why they have no effect");
-        for (boolean anyValue : List.of(true, false)) {
-            Map<String, Set<String>> byReason = new TreeMap<>();
-            BrokerConfigs.all().stream()
-                    .filter(setting ->
-                            !setting.effective() && setting.supportedValues().isEmpty() == anyValue)
-                    .forEach(setting -> byReason.computeIfAbsent(setting.limitation(), key -> new TreeSet<>())
-                            .add(setting.name()));
-            byReason.forEach(
-                    (reason, names) -> table.row(families(names), anyValue ? "any" : "the default", withCode(reason)));
-        }
+    private static String inactiveSettings(boolean anyValue) {
+        Map<String, Set<String>> byReason = new TreeMap<>();
+        BrokerConfigs.all().stream()
+                .filter(setting -> !setting.effective())
+                .filter(setting -> setting.supportedValues().isEmpty() == anyValue)
+                .forEach(setting -> byReason.computeIfAbsent(setting.limitation(), key -> new TreeSet<>())
+                        .add(setting.name()));
+        MarkdownTable table = new MarkdownTable("settings", "why they have no effect");
+        byReason.forEach((reason, names) -> table.row(families(names), withCode(reason)));
         return table.toString();
     }
 
