@@ -1,4 +1,5 @@
-# Runs each suite of .ci/run in a job of its own. Every night, it also runs the long tier and searches fresh seeds.
+# Runs each suite of .ci/run in a job of its own. Every night, it also runs the long tier, the ordinary year on the native
+# executable, and a search of fresh seeds.
 name: CI
 
 on:
@@ -27,7 +28,7 @@ jobs:
         suite: >-
           ${{ fromJSON((github.event_name == 'push' || github.event_name == 'pull_request')
           && '["default", "modules", "simulations", "system"]'
-          || '["default", "modules", "simulations", "system", "long", "seeds"]') }}
+          || '["default", "modules", "simulations", "system", "long", "native", "seeds"]') }}
     container:
       # The tests need Debian's packages, mount small file systems, and leave orphans for an init process to reap.
       image: debian:12
@@ -74,6 +75,7 @@ jobs:
             seeds) src/harness/search-seeds 60 ;;
             # Some long tests need more programs than CI has. They say so, and are skipped.
             long) source .ci/install && CI=false mvn -B verify -Plong --fail-at-end ;;
+            native) source .ci/install && CI=true src/harness/native-image/check year ;;
             *) .ci/run "$SUITE" ;;
           esac
 
