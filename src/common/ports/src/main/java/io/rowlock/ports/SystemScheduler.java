@@ -5,6 +5,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -36,8 +37,22 @@ public final class SystemScheduler implements Scheduler, AutoCloseable {
     @Override
     public Timer schedule(Duration delay, Runnable task) {
         long nanos = Math.max(0, delay.toNanos());
-        Future<?> future = executor.schedule(() -> runGuarded(task), nanos, TimeUnit.NANOSECONDS);
-        return () -> future.cancel(false);
+        // Future.cancel also succeeds while the task runs. A caller that then does the task's work itself would do it
+        // twice.
+        AtomicBoolean isPending = new AtomicBoolean(true);
+        Future<?> future = executor.schedule(
+                () -> {
+                    if (isPending.getAndSet(false)) {
+                        runGuarded(task);
+                    }
+                },
+                nanos,
+                TimeUnit.NANOSECONDS);
+        return () -> {
+            boolean isCancelled = isPending.getAndSet(false);
+            future.cancel(false);
+            return isCancelled;
+        };
     }
 
     @Override

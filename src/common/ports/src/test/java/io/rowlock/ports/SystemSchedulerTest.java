@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -30,6 +31,22 @@ class SystemSchedulerTest {
             assertThat(never.cancel()).isTrue();
             assertThat(never.cancel()).isFalse();
             assertThat(ran.cancel()).isFalse();
+        }
+    }
+
+    @Test
+    void aRunningTaskCannotBeCancelled() {
+        CompletableFuture<Void> started = new CompletableFuture<>();
+        CompletableFuture<Void> mayEnd = new CompletableFuture<>();
+        try (SystemScheduler scheduler = new SystemScheduler("scheduler-test", started::completeExceptionally)) {
+            Scheduler.Timer running = scheduler.schedule(Duration.ZERO, () -> {
+                started.complete(null);
+                mayEnd.join();
+            });
+            assertThat(started).succeedsWithin(Duration.ofSeconds(30));
+            assertThat(running.cancel()).isFalse();
+        } finally {
+            mayEnd.complete(null);
         }
     }
 
