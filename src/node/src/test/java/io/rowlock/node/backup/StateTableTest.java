@@ -14,11 +14,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -64,9 +61,7 @@ class StateTableTest {
     @Test
     void theManualHasTheEffectOfEveryEventOnEveryKind() {
         GeneratedParts page = new GeneratedParts(ProjectLayout.root().resolve("docs/reference/guarantees.md"));
-        String expected = page.with(
-                "events",
-                Stream.of(ClusterEvent.values()).map(StateTableTest::section).collect(Collectors.joining()));
+        String expected = page.with("events", table());
         if (Boolean.getBoolean("rowlock.docs.write")) {
             page.write(expected);
         } else {
@@ -76,36 +71,25 @@ class StateTableTest {
         }
     }
 
-    /** An effect that several events have is described under the first of them, to which the others refer. */
-    private static String section(ClusterEvent event) {
-        MarkdownTable table = new MarkdownTable("state", "outcome", "details");
-        Map<ClusterEvent, List<String>> repeated = new EnumMap<>(ClusterEvent.class);
-        boolean hasRows = false;
+    /** Has a row for each effect with details, in the order of their first events. */
+    private static String table() {
+        MarkdownTable table = new MarkdownTable("state", "event", "outcome", "details");
         for (StateKind kind : StateKind.values()) {
-            Effect effect = kind.after(event);
-            if (effect.details().isEmpty()) {
-                continue;
-            }
-            String outcome = effect.outcome().name().toLowerCase(Locale.ROOT);
-            ClusterEvent first = Collections.min(effect.events());
-            if (first == event) {
-                table.row(kind.title(), outcome, effect.details());
-                hasRows = true;
-            } else {
-                repeated.computeIfAbsent(first, any -> new ArrayList<>())
-                        .add("- " + kind.title() + ": " + outcome + "\n");
+            List<Effect> described = Stream.of(ClusterEvent.values())
+                    .map(kind::after)
+                    .distinct()
+                    .filter(effect -> !effect.details().isEmpty())
+                    .toList();
+            String state = "**" + kind.title() + "**";
+            for (Effect effect : described) {
+                String events = effect.events().stream()
+                        .sorted()
+                        .map(ClusterEvent::title)
+                        .collect(Collectors.joining(", "));
+                table.row(state, events, effect.outcome().name().toLowerCase(Locale.ROOT), effect.details());
+                state = "";
             }
         }
-        StringBuilder section = new StringBuilder("\n## " + event.title() + "\n");
-        if (hasRows) {
-            section.append("\n").append(table);
-        }
-        repeated.forEach((first, kinds) -> section.append("\nThe details under [%s](#%s) also apply to:\n\n%s"
-                .formatted(first.title(), anchor(first), String.join("", kinds))));
-        return section.toString();
-    }
-
-    private static String anchor(ClusterEvent event) {
-        return event.title().toLowerCase(Locale.ROOT).replace(' ', '-');
+        return table.toString();
     }
 }

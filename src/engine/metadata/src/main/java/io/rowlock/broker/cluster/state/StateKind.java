@@ -62,17 +62,10 @@ public enum StateKind {
     COMPACTED_TOPICS(
             "compacted topics",
             Map.of(),
-            kept(RESTORED_TOPIC),
-            kept(UPGRADE, LOST_COMMITS, REBUILD, PROMOTION, FAILBACK),
-            reset(
-                    "Records are lost as in any other topic. A key whose latest records are lost returns to its earlier value.",
-                    LOST_DISK,
-                    RESTORE,
-                    FAILOVER),
-            kept(
-                    "New records of a key may go to another partition, which does not replace its old value.",
-                    ADDED_PARTITIONS),
-            reset("Records are lost as in any other topic.", RECREATED_TOPIC),
+            kept(UPGRADE, LOST_COMMITS, REBUILD, PROMOTION, FAILBACK, RESTORED_TOPIC),
+            reset("A key whose latest records are lost returns to its earlier value.", LOST_DISK, RESTORE, FAILOVER),
+            rejected("A key would move away from its old value. An empty topic can get partitions.", ADDED_PARTITIONS),
+            reset("Deleted.", RECREATED_TOPIC),
             kept(
                     "After a pause of the uploads, the whole log is uploaded again, so deleted keys stay deleted.",
                     OFF_AND_ON)),
@@ -85,7 +78,7 @@ public enum StateKind {
                     "Trims since the last backup are undone if no running node or metadata snapshot knows them. Repeat them.",
                     LOST_COMMITS,
                     REBUILD),
-            reset("Records are lost as in any other topic.", LOST_DISK, RESTORE, FAILOVER, RECREATED_TOPIC),
+            reset("They lose the same records as other topics.", LOST_DISK, RESTORE, FAILOVER, RECREATED_TOPIC),
             kept("The mirror topic has all records on disk until its promotion.", PROMOTION),
             rejected(
                     "Turning tiering off needs `remote.log.delete.on.disable`, which deletes the evicted records.",
@@ -134,12 +127,12 @@ public enum StateKind {
             kept("The promotion waits for open ones.", PROMOTION, FAILBACK),
             reset("Open ones are aborted, and the command prints their producers.", FAILOVER)),
     GROUP_OFFSETS(
-            "offsets of classic, consumer and streams groups",
+            "group offsets",
             Map.of(),
             kept(RESTORED_TOPIC),
             kept(UPGRADE, PROMOTION, FAILBACK, OFF_AND_ON),
             conditional(
-                    "An offset may be beyond the new end of its partition, and would skip records. Reset it before producers continue, as `rowlock doctor` says.",
+                    "New records follow a [gap](../design/replication.md#elections-that-lose-records), so groups skip none. `rowlock doctor` lists an offset beyond the gap.",
                     LOST_DISK),
             reset(
                     "Older or missing, which `rowlock doctor` lists. A group without offsets follows `auto.offset.reset`.",
@@ -164,7 +157,7 @@ public enum StateKind {
                     "Older or missing, which `rowlock doctor` lists. A group without offsets follows `share.auto.offset.reset`.",
                     LOST_COMMITS,
                     REBUILD),
-            reset("As for other offsets. All records from the start offset on are delivered again.", RESTORE, FAILOVER),
+            reset("Older. All records from the start offset on are delivered again.", RESTORE, FAILOVER),
             conditional(
                     "Only the start offset is copied. Acknowledged records above it are delivered again.",
                     PROMOTION,
@@ -188,7 +181,7 @@ public enum StateKind {
                     OFF_AND_ON),
             kept("Values that the other cluster has deleted stay, and `link check` names their groups.", FAILBACK)),
     TOPIC_SETTINGS(
-            "topic settings, also inherited ones",
+            "topic settings",
             Map.of(),
             reset("Retention is off, and the command prints its former values. The others are kept.", RESTORED_TOPIC),
             kept(UPGRADE, LOST_DISK, ADDED_PARTITIONS, OFF_AND_ON),
@@ -210,7 +203,7 @@ public enum StateKind {
             Map.of(),
             kept(LOST_DISK, RESTORE, ADDED_PARTITIONS),
             kept(UPGRADE),
-            conditional("As for topic settings.", LOST_COMMITS, REBUILD),
+            conditional("It is kept if a running node or a metadata snapshot knows it.", LOST_COMMITS, REBUILD),
             kept("A link turns it on in the mirror topic, and never off.", PROMOTION, FAILOVER, FAILBACK),
             rejected("Set `deletion.protection=false` first.", RECREATED_TOPIC, RESTORED_TOPIC),
             kept("The retention that the topic had inherited stays among its own settings.", OFF_AND_ON)),
@@ -285,8 +278,8 @@ public enum StateKind {
                     RIGHTS),
             kept(RESTORED_TOPIC),
             kept(UPGRADE, LOST_DISK, ADDED_PARTITIONS, RECREATED_TOPIC, OFF_AND_ON),
-            conditional("As for ACLs.", LOST_COMMITS, REBUILD),
-            reset("As for ACLs.", RESTORE),
+            conditional("If no node can verify them, you must confirm them with the ACLs.", LOST_COMMITS, REBUILD),
+            reset("Those of the backup, so deleted users return.", RESTORE),
             reset(
                     "Each cluster has its own. `link check` lists the source cluster's users and quotas.",
                     PROMOTION,
@@ -355,24 +348,26 @@ public enum StateKind {
                     FAILOVER,
                     FAILBACK)),
     POSITIONS(
-            "SQL-stored offsets in an application database",
+            "SQL-stored offsets",
             Map.of("restored-topic", RESTORED, "deleted-name", RESTORED),
             kept(
                     "The relay [moves them](../manage/backup-and-restore.md#offsets-in-an-applications-database).",
                     RESTORED_TOPIC),
             kept(UPGRADE, LOST_COMMITS, REBUILD, ADDED_PARTITIONS, OFF_AND_ON),
-            conditional("Only a consumer that passes leader epochs detects the lost records.", LOST_DISK),
+            conditional(
+                    "No new record is skipped. Only a consumer that passes leader epochs detects the lost ones.",
+                    LOST_DISK),
             reset(
                     "Lowered to the end of the remaining records. `rowlock doctor` or `move_positions` lists each one.",
                     RESTORE,
                     FAILOVER),
             kept(
-                    "[Move them](../deploy/standby-cluster.md#move-the-positions), as after a failover.",
+                    "[Move them](../deploy/standby-cluster.md#move-the-positions) to the other cluster.",
                     PROMOTION,
                     FAILBACK),
             kept("The new topic continues the offsets of the deleted one.", RECREATED_TOPIC)),
     OUTBOX(
-            "outbox rows and scheduled records in an application database",
+            "outbox rows and scheduled records",
             Map.of(),
             kept(
                     "Rows wait if the topic has SQL consumers. Otherwise they are set aside in `v_outbox_parked`, unless the relay re-creates the topic.",
@@ -397,7 +392,7 @@ public enum StateKind {
                     FAILOVER),
             rejected("The table keeps its rows, and waits for an operator.", RECREATED_TOPIC)),
     INBOXES(
-            "inboxes in an application database",
+            "inboxes",
             Map.of(),
             kept(UPGRADE, LOST_COMMITS, REBUILD, PROMOTION, FAILBACK, OFF_AND_ON),
             kept(
