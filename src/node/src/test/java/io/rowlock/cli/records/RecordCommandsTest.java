@@ -188,7 +188,7 @@ class RecordCommandsTest extends OnOneNode {
             assertThat(producer.send(new ProducerRecord<>("open", "pending"))).succeedsWithin(Wait.TIMEOUT);
             CommandRun waiting = command().start("consume open -e --read-committed");
 
-            CommandRun stopped = command().run("consume open -e");
+            CommandRun stopped = command().start("consume open -e").expect(3);
             assertThat(stopped.out()).isEqualTo("before\n");
             assertThat(stopped.err()).contains("Stopped at the open transaction lingering", "open-0 from offset 1");
 

@@ -134,8 +134,7 @@ public final class ConsumeCommand extends ClientCommand implements Callable<Inte
             work(session, shareGroup, start, batch -> print(batch, decoder, pattern));
             return;
         }
-        TopicEnd end =
-                exitAtEnd ? new TopicEnd(session, terminal, partitions, !readCommitted && !readUncommitted) : null;
+        TopicEnd end = exitAtEnd ? new TopicEnd(session, partitions, !readCommitted && !readUncommitted) : null;
         Consumer consumer = open(session, start, partitions);
         try (ClientWarnings warnings = ClientWarnings.printTo(terminal)) {
             BatchQueue<IncomingRecord> queue = new BatchQueue<>();
