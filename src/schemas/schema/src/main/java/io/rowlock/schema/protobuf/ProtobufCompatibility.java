@@ -97,6 +97,8 @@ final class ProtobufCompatibility {
             reportTypes(reader, writer, "FIELD_KIND_CHANGED");
         } else if (encoding(reader) != encoding(writer)) {
             reportTypes(reader, writer, message ? "FIELD_KIND_CHANGED" : "FIELD_SCALAR_KIND_CHANGED");
+        } else if (!holdsEveryValue(reader.getType(), writer.getType())) {
+            reportTypes(reader, writer, "FIELD_SCALAR_NARROWED");
         } else if (message && !reader.isMapField() && !localName(reader).equals(localName(writer))) {
             reportTypes(reader, writer, "FIELD_NAMED_TYPE_CHANGED");
         } else if (message) {
@@ -124,7 +126,21 @@ final class ProtobufCompatibility {
         return field.toProto().getProto3Optional() || (proto2 && field.getContainingOneof() == null);
     }
 
-    /** Returns one type of the group whose members can read each other. */
+    /** For two types of one {@linkplain #encoding encoding}. Protobuf would truncate a value, change its sign, or reject its bytes. */
+    private static boolean holdsEveryValue(FieldDescriptor.Type reader, FieldDescriptor.Type writer) {
+        return reader == writer
+                || switch (writer) {
+                    case BOOL, SINT32, STRING -> true;
+                    case INT32, ENUM ->
+                        reader == FieldDescriptor.Type.INT32
+                                || reader == FieldDescriptor.Type.ENUM
+                                || reader == FieldDescriptor.Type.INT64;
+                    case UINT32 -> reader == FieldDescriptor.Type.INT64 || reader == FieldDescriptor.Type.UINT64;
+                    default -> false;
+                };
+    }
+
+    /** Returns one type of the group whose members have the same encoding. */
     private static FieldDescriptor.Type encoding(FieldDescriptor field) {
         return switch (field.getType()) {
             case INT32, UINT32, INT64, UINT64, BOOL, ENUM -> FieldDescriptor.Type.INT64;

@@ -16,10 +16,10 @@ class ProtobufCompatibilityTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             int32 a = 1;                             | string b = 2;                            |
-            int32 a = 1;                             | uint64 renamed = 1;                      |
+            uint32 a = 1;                            | uint64 renamed = 1;                      |
+            E a = 1;                                 | int64 a = 1;                             |
             bool a = 1;                              | E a = 1;                                 |
             sint32 a = 1;                            | sint64 a = 1;                            |
-            fixed32 a = 1;                           | sfixed32 a = 1;                          |
             string a = 1;                            | repeated bytes a = 1;                    |
             repeated N a = 1;                        | .p.N a = 1;                              |
             int32 a = 1;                             | optional int32 a = 1;                    |
@@ -38,6 +38,15 @@ class ProtobufCompatibilityTest {
             int32 a = 1;                             | sint32 a = 1;                            | FIELD_SCALAR_KIND_CHANGED
             fixed32 a = 1;                           | fixed64 a = 1;                           | FIELD_SCALAR_KIND_CHANGED
             float a = 1;                             | double a = 1;                            | FIELD_SCALAR_KIND_CHANGED
+            int64 a = 1;                             | int32 a = 1;                             | FIELD_SCALAR_NARROWED
+            int32 a = 1;                             | bool a = 1;                              | FIELD_SCALAR_NARROWED
+            int32 a = 1;                             | uint64 a = 1;                            | FIELD_SCALAR_NARROWED
+            uint32 a = 1;                            | int32 a = 1;                             | FIELD_SCALAR_NARROWED
+            uint64 a = 1;                            | int64 a = 1;                             | FIELD_SCALAR_NARROWED
+            sint64 a = 1;                            | sint32 a = 1;                            | FIELD_SCALAR_NARROWED
+            fixed32 a = 1;                           | sfixed32 a = 1;                          | FIELD_SCALAR_NARROWED
+            bytes a = 1;                             | string a = 1;                            | FIELD_SCALAR_NARROWED
+            map<int32, int64> a = 1;                 | map<int32, int32> a = 1;                 | FIELD_SCALAR_NARROWED
             bytes a = 1;                             | N a = 1;                                 | FIELD_KIND_CHANGED
             map<int32, N> a = 1;                     | repeated N a = 1;                        | FIELD_KIND_CHANGED
             map<int32, N> a = 1;                     | map<string, N> a = 1;                    | p.M.AEntry.key
