@@ -1,10 +1,15 @@
 package io.rowlock.sql;
 
+import io.rowlock.ports.DidYouMean;
 import java.sql.SQLException;
 import java.util.Collection;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.postgresql.PGProperty;
 
 /** Decides which connections to PostgreSQL a node must encrypt once its clients use TLS. The driver's default would fall back to plaintext. */
 public final class DatabaseTls {
@@ -22,7 +27,27 @@ public final class DatabaseTls {
     private static final Pattern HOST_PARAMETER = Pattern.compile("(?i)(?<=[?&](pg)?host=)[^&]*");
     private static final Pattern LOOPBACK = Pattern.compile("(?i)(localhost|127(\\.\\d{1,3}){3}|\\[::1])?(:\\d+)?");
 
+    private static final Pattern TLS_LIKE_PARAMETER = Pattern.compile("(?i)(?<=[?&])(ssl|channel)[\\w.-]*(?==)");
+    private static final List<String> TLS_PROPERTIES = Stream.of(PGProperty.values())
+            .map(PGProperty::getName)
+            .filter(name -> name.startsWith("ssl") || name.equals(PGProperty.CHANNEL_BINDING.getName()))
+            .toList();
+
     private DatabaseTls() {}
+
+    /** Describes a parameter such as {@code sslMode}. The driver ignores it, so the connection would be less safe than its URL says. */
+    public static Optional<String> misspelledParameter(String url) {
+        return TLS_LIKE_PARAMETER
+                .matcher(url)
+                .results()
+                .map(MatchResult::group)
+                .filter(name -> !TLS_PROPERTIES.contains(name))
+                .flatMap(name -> DidYouMean.nearest(name.toLowerCase(Locale.ROOT), TLS_PROPERTIES)
+                        .map(known ->
+                                "the parameter " + name + ", which the PostgreSQL driver would ignore: write " + known)
+                        .stream())
+                .findFirst();
+    }
 
     /**
      * Whether a server is on another machine, and the operator has chosen no mode.

@@ -25,6 +25,7 @@ final class OutboxSources {
         String url = NodeKeys.SOURCE_URL
                 .of(segment)
                 .find(config)
+                .map(written -> ValueParser.withKnownTlsParameters(key + ".url", written))
                 .map(written -> clientsUseTls && DatabaseTls.isNeeded(written, List.of())
                         ? DatabaseTls.require(written)
                         : written)

@@ -4,6 +4,7 @@ import io.rowlock.admin.Units;
 import io.rowlock.node.config.NodeKey.Parser;
 import io.rowlock.ports.settings.InvalidConfigException;
 import io.rowlock.ports.settings.SettingText;
+import io.rowlock.sql.DatabaseTls;
 import io.rowlock.sql.PasswordFile;
 import io.rowlock.store.database.DatabaseUrl;
 import java.nio.charset.StandardCharsets;
@@ -136,6 +137,13 @@ public final class ValueParser {
                     "a URL such as jdbc:postgresql://host:5432/rowlock, with the credentials in quarkus.datasource.username and"
                             + " quarkus.datasource.password, or leave it empty for the embedded PostgreSQL");
         }
+        return withKnownTlsParameters(key, url);
+    }
+
+    static String withKnownTlsParameters(String key, String url) {
+        DatabaseTls.misspelledParameter(url).ifPresent(problem -> {
+            throw new InvalidConfigException(visible(key) + " has " + problem + ".");
+        });
         return url;
     }
 

@@ -412,6 +412,18 @@ class NodeConfigReaderTest {
                 .hasMessageContaining("'(' is not a regular expression");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"sslMode", "SSLMODE", "ssl_mode", "sslmod"})
+    void aMisspelledTlsParameterIsRejected(String name) {
+        for (String key : List.of("quarkus.datasource.jdbc.url", "rowlock.outbox.sources.shop.url")) {
+            assertThatThrownBy(() -> read(key, "jdbc:postgresql://db/shop?sslrootcert=ca.crt&" + name + "=verify-full"))
+                    .isInstanceOf(InvalidConfigException.class)
+                    .hasMessageStartingWith(key + " has the parameter " + name)
+                    .hasMessageEndingWith("write sslmode.");
+            file.remove(key);
+        }
+    }
+
     @Test
     void anotherDatabaseIsRejected() {
         assertThatThrownBy(() -> read("quarkus.datasource.jdbc.url", "jdbc:mysql://db/rowlock"))
