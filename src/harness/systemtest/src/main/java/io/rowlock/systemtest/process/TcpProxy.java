@@ -36,7 +36,7 @@ public final class TcpProxy implements AutoCloseable {
     private static final int CONNECT_LIMIT_MS = 1_000;
     private static final long PAUSE_NANOS = 100_000_000;
 
-    private final int port = FreePorts.take();
+    private final int port;
     private final IntSupplier target;
     private final IntFunction<Link> linkOf;
     private final Set<Socket> open = ConcurrentHashMap.newKeySet();
@@ -54,6 +54,12 @@ public final class TcpProxy implements AutoCloseable {
      * @param linkOf the link that a connection uses, by the port from which it comes
      */
     public TcpProxy(IntSupplier target, IntFunction<Link> linkOf) {
+        this(FreePorts.take(), target, linkOf);
+    }
+
+    /** Listens on a given port, for data that stores its address. */
+    public TcpProxy(int port, IntSupplier target, IntFunction<Link> linkOf) {
+        this.port = port;
         this.target = target;
         this.linkOf = linkOf;
         run("accept", this::serve);

@@ -37,10 +37,11 @@ public final class Recorder {
             case "embedded" -> recorder.recordEmbeddedBroker();
             case "recovery" -> recorder.recordRecovery();
             case "consumers" -> recorder.recordConsumers();
+            case "defaults" -> recorder.recordDefaults();
             case "responses" -> recorder.recordResponses();
             default ->
                 throw new IllegalArgumentException(
-                        arguments[0] + " is not node, embedded, recovery, consumers or responses");
+                        arguments[0] + " is not node, embedded, recovery, consumers, defaults or responses");
         }
         System.exit(0);
     }
@@ -74,6 +75,17 @@ public final class Recorder {
         OutboxDatabase.run(database("postgres"), "CREATE DATABASE consumers");
         try (RowlockProcess node = node("consumers", cluster)) {
             new SampleConsumers(node, cluster, OutboxDatabase.create(cluster, SampleConsumers.APPLICATION)).write();
+        }
+    }
+
+    private void recordDefaults() throws Exception {
+        PostgresAccess cluster = database("defaults");
+        OutboxDatabase.run(database("postgres"), "CREATE DATABASE defaults");
+        try (RowlockProcess node = node("defaults", cluster);
+                SampleAttachment attachment = new SampleAttachment(node, cluster)) {
+            new SampleDefaults(node).write();
+            attachment.write();
+            node.kill();
         }
     }
 
