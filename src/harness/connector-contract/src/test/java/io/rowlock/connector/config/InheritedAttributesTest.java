@@ -3,6 +3,7 @@ package io.rowlock.connector.config;
 import static io.smallrye.reactive.messaging.annotations.ConnectorAttribute.Direction.INCOMING;
 import static io.smallrye.reactive.messaging.annotations.ConnectorAttribute.Direction.OUTGOING;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rowlock.connector.attribute.ConnectorAttributesIncomingConfiguration;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the sources of a channel's attributes, and the reports of unsupported ones. */
 class InheritedAttributesTest {
@@ -196,7 +198,7 @@ class InheritedAttributesTest {
         "kafka.partitions, 3",
         "kafka.auto.offset.rest, earliest",
         "kafka.schema.registry.url, secret",
-        "kafka.security.protocol, ${unset}"
+        "kafka.other.program, ${unset}"
     })
     void anIgnoredSettingIsNamedInAWarning(String property, String value) {
         file.put(property, value);
@@ -242,5 +244,25 @@ class InheritedAttributesTest {
         assertThat(log.messages()).singleElement().asString().contains(CONNECTOR + "apicurio.registry.url");
         file.remove(IN + "value.deserializer");
         assertThatThrownBy(this::incoming).hasMessageContaining("there is no attribute apicurio.registry.url");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {IN + "topic", CONNECTOR + "group.id", "kafka.group.id", "kafka.security.protocol"})
+    void anUnresolvedExpressionFailsByName(String property) {
+        file.put(property, "${unset}");
+        assertThatThrownBy(this::incoming).hasMessageContaining("an expression in " + property + " refers to an unset");
+
+        file.put(property, "${unset:}");
+        assertThatCode(this::incoming).doesNotThrowAnyException();
+    }
+
+    @Test
+    void anUnresolvedGlobalPropertyFailsOnlyAChannelThatWouldUseIt() {
+        file.putAll(
+                Map.of("kafka.group.id", "${unset}", IN + "group.id", "own", "kafka.schema.registry.url", "${unset}"));
+        assertThat(incoming().getGroupId()).contains("own");
+
+        file.put(IN + "value.deserializer", "my.AvroDeserializer");
+        assertThatThrownBy(this::incoming).hasMessageContaining("an expression in kafka.schema.registry.url");
     }
 }

@@ -12,6 +12,7 @@ import io.smallrye.reactive.messaging.annotations.ConnectorAttribute;
 import io.smallrye.reactive.messaging.annotations.ConnectorAttribute.Direction;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -236,6 +237,12 @@ public final class AttributeCheck {
                         .matches("(mp.messaging|kafka).*(serializer|partitioner.class)"))
                 .map(property -> root.getConfigValue(property).getValue())
                 .anyMatch(className -> className != null && isCustomSerde(className.strip()));
+    }
+
+    static boolean hasCustomSerde(Collection<Attribute> attributes) {
+        return attributes.stream()
+                .anyMatch(each -> each.name().matches("(reply\\.)?(key|value)\\.(de)?serializer|partitioner\\.class")
+                        && isCustomSerde(each.value().strip()));
     }
 
     static boolean isCustomSerde(String className) {

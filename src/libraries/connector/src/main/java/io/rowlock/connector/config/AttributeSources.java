@@ -52,7 +52,7 @@ public final class AttributeSources {
     /**
      * @param config the channel's configuration, as the runtime passes it to a connector
      * @param root the application's configuration
-     * @throws IllegalArgumentException if {@code kafka-configuration} names no bean
+     * @throws IllegalArgumentException if {@code kafka-configuration} names no bean, or if an attribute refers to an unset property
      */
     public static Map<String, Attribute> collect(String channel, Config config, Config root, ApplicationBeans beans) {
         AttributeSources sources = new AttributeSources(channel);
@@ -128,13 +128,13 @@ public final class AttributeSources {
                         isShared
                                 ? new Attribute(name, value.getValue(), Scope.CONNECTOR, value.getName())
                                 : new Attribute(name, value.getValue(), Scope.CHANNEL, name));
-            } else {
-                warnIfUnresolved(value);
-            }
-        }
-    }
+            } else if (isUnresolved(value)) {
+throw new IllegalArgumentException(unresolved(value));
+}
+}
+}
 
-    private void addMap(String identifier, @Nullable Map<String, Object> map) {
+private void addMap(String identifier, @Nullable Map<String, Object> map) {
         if (map != null) {
             map.forEach((name, value) -> {
                 if (value != null && !value.equals(QUARKUS_SSL_ENGINE)) {
@@ -164,30 +164,43 @@ public final class AttributeSources {
                 properties.put(name, resolves ? GLOBAL_PREFIX + name : property);
             }
         }
-        properties.forEach((name, property) -> {
-            ConfigValue value = root.getConfigValue(property);
-            if (value.getValue() != null) {
-                inherit(name, value.getValue(), property);
-            } else {
-                warnIfUnresolved(value);
-            }
-        });
-    }
+        Map<String, ConfigValue> unresolved = new TreeMap<>();
+properties.forEach((name, property) -> {
+ConfigValue value = root.getConfigValue(property);
+if (value.getValue() != null) {
+inherit(name, value.getValue(), property);
+} else if (isUnresolved(value) && !isSet(name)) {
+unresolved.put(name, value);
+}
+});
+// Unless a serde of the application receives it, an unknown property is another program's.
+boolean hasSerde = AttributeCheck.hasCustomSerde(found.values());
+unresolved.forEach((name, value) -> {
+if (hasSerde || KNOWN.containsValue(name)) {
+throw new IllegalArgumentException(unresolved(value));
+}
+LOG.log(System.Logger.Level.WARNING, unresolved(value));
+});
+}
 
-    private void warnIfUnresolved(ConfigValue value) {
-        if (value.getRawValue() != null && !value.getRawValue().isEmpty()) {
-            LOG.log(
-                    System.Logger.Level.WARNING,
-                    "Channel {0}: {1} is ignored, because an expression in its value refers to an unset property",
-                    channel,
-                    value.getName());
-        }
-    }
+private static boolean isUnresolved(ConfigValue value) {
+return value.getRawValue() != null && !value.getRawValue().isEmpty();
+}
+
+/** Omits the value, which may contain a secret. */
+private String unresolved(ConfigValue value) {
+return "Channel " + channel + ": an expression in " + value.getName()
++ " refers to an unset property. Set that property, or give the expression a default, as in ${NAME:default}";
+}
 
     /** An empty value counts as unset, as everywhere in MicroProfile Config. */
-    private void inherit(String name, String value, String source) {
-        Attribute closer = found.get(name);
-        if (!value.isEmpty() && (closer == null || closer.value().isEmpty())) {
+private boolean isSet(String name) {
+Attribute attribute = found.get(name);
+return attribute != null && !attribute.value().isEmpty();
+}
+
+private void inherit(String name, String value, String source) {
+if (!value.isEmpty() && !isSet(name)) {
             found.put(name, new Attribute(name, value, Scope.INHERITED, source));
         }
     }
