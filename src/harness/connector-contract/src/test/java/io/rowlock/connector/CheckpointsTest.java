@@ -6,6 +6,7 @@ import static io.rowlock.connector.Topics.numbers;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.sql.SQLException;
 import io.rowlock.embedded.EmbeddedBroker;
 import io.rowlock.embedded.junit.WithRowlock;
 import io.rowlock.testkit.wait.Wait;
@@ -128,7 +129,22 @@ class CheckpointsTest {
         }
     }
 
-    /** Either would lose records after a crash, or their states. */
+    @Test
+void anOutageStopsTheChannelInsteadOfSkippingRecords(EmbeddedBroker broker, @TempDir Path directory) throws Exception {
+new Topics(broker).write("topic", "valid");
+Map<String, String> config = config(broker, directory);
+config.put("mp.messaging.incoming.in.failure-strategy", "ignore");
+try (Application application = Application.start(config, Reader.class)) {
+Message<Object> message = application.bean(Reader.class).next();
+assertThatThrownBy(() -> Wait.result(message.nack(new SQLException("Connection refused", "08001")))).hasRootCauseInstanceOf(SQLException.class);
+assertThat(application.isAlive()).isFalse();
+}
+try (Application application = Application.start(config, Reader.class)) {
+assertThat(application.bean(Reader.class).acknowledge(1)).containsExactly("valid");
+}
+}
+
+/** Either would lose records after a crash, or their states. */
     @Test
     void checkpointsNeedPartitionOrder(EmbeddedBroker broker, @TempDir Path directory) {
         for (Map.Entry<String, String> each :

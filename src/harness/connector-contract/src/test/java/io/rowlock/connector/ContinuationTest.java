@@ -8,13 +8,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Metrics;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.rowlock.client.RebalanceListener;
+import io.rowlock.client.StartOffset;
 import io.rowlock.embedded.EmbeddedBroker;
 import io.rowlock.embedded.junit.WithRowlock;
 import io.rowlock.testkit.wait.Wait;
+import io.smallrye.common.annotation.Identifier;
+import io.smallrye.mutiny.Uni;
+import jakarta.enterprise.context.ApplicationScoped;
 import java.sql.SQLException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.RecordsToDelete;
@@ -163,6 +169,42 @@ class ContinuationTest {
                 Wait.result(reader.next().nack(failure));
             }
             assertThat(reader.acknowledge(1)).containsExactly("valid");
+        }
+    }
+
+    @ApplicationScoped
+    @Identifier("skipping")
+    static class Skipping implements RebalanceListener {
+
+        @Override
+        public Uni<Void> assigned(
+                io.rowlock.client.Consumer consumer, Set<io.rowlock.client.TopicPartition> partitions) {
+            partitions.forEach(partition -> consumer.seek(partition, StartOffset.at(1)));
+            return Uni.createFrom().voidItem();
+        }
+    }
+
+    /** The later record fails first. */
+    @ParameterizedTest
+    @CsvSource({
+        "commit-strategy, latest, 0",
+        "commit-strategy, ignore, 0",
+        "assign-seek, 0:1, 1",
+        "consumer-rebalance-listener.name, skipping, 1"
+    })
+    void anOutageGivesNoRecordUpWhereverTheChannelStarts(
+            String attribute, String value, int start, EmbeddedBroker broker) throws Exception {
+        new Topics(broker).write("topic", Topics.numbers(0, start + 3));
+        try (Application application = Application.start(
+                ofRowlock(broker, "failure-strategy", "ignore", attribute, value), Reader.class, Skipping.class)) {
+            Reader reader = application.bean(Reader.class);
+            List<Message<Object>> first = reader.next(3);
+            SQLException outage = new SQLException("Connection refused", "08001");
+            Wait.result(first.get(0).ack());
+            Wait.result(first.get(2).nack(outage));
+            Wait.result(first.get(1).nack(outage));
+
+            assertThat(reader.acknowledge(2)).containsExactly((Object[]) Topics.numbers(start + 1, start + 3));
         }
     }
 

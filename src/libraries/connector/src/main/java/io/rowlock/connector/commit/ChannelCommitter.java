@@ -5,6 +5,7 @@ import io.rowlock.client.IncomingRecord;
 import io.rowlock.client.NotAssignedException;
 import io.rowlock.client.OffsetAndMetadata;
 import io.rowlock.client.RebalanceListener;
+import io.rowlock.client.StartOffset;
 import io.rowlock.client.TopicPartition;
 import io.rowlock.connector.CommitHandler;
 import io.rowlock.connector.support.Timers;
@@ -298,6 +299,16 @@ public final class ChannelCommitter implements RebalanceListener {
     public void restart(Set<TopicPartition> assigned) {
         remove(assigned);
         add(assigned);
+    }
+
+    /**
+     * Returns where a revoked partition continues after a failure. The group's offset says nothing about that if the application seeks, or
+     * if the strategy commits past gaps or not at all.
+     */
+    StartOffset restartOffset(PartitionAckTracker revoked, long failedOffset) {
+        return resumes && strategy == CommitStrategy.THROTTLED
+                ? StartOffset.committedOr(failedOffset)
+                : StartOffset.at(revoked.firstUnacked(failedOffset));
     }
 
     /** Drops queued records, waits for those in process, and commits. */

@@ -30,7 +30,7 @@ public final class OutageRedelivery implements Redelivery, RebalanceListener {
     private final Executor loop;
     private final Map<TopicPartition, Blockage> blockages = new ConcurrentHashMap<>();
 
-    /** @param committer must be throttled, so that it never commits beyond a released record */
+    /** @param committer must track the acks itself, so that it knows the first unacknowledged record */
     public OutageRedelivery(String channel, ChannelCommitter committer, Executor loop) {
         this.channel = channel;
         this.committer = committer;
@@ -58,30 +58,30 @@ public final class OutageRedelivery implements Redelivery, RebalanceListener {
                         channel,
                         record,
                         blockage.cause());
-                rewind(consumer, blockage);
-            }
+                rewind(consumer, delivery.partition(), blockage);
+}
         });
     }
 
-    private void rewind(Consumer consumer, Blockage blockage) {
+    private void rewind(Consumer consumer, PartitionAckTracker before, Blockage blockage) {
         Set<TopicPartition> one = Set.of(blockage.partition());
         consumer.pause(one);
         // The loop of a closed channel accepts no tasks.
         Runnable later = () -> whileAssigned(
-                blockage, () -> loop.execute(() -> whileAssigned(blockage, () -> resume(consumer, blockage))));
+                blockage, () -> loop.execute(() -> whileAssigned(blockage, () -> resume(consumer, before, blockage))));
         committer.revoked(consumer, one).subscribe().with(committed -> {
             var unused = Timers.SCHEDULER.schedule(
                     later, Positions.backoffMillis(blockage.attempts()), TimeUnit.MILLISECONDS);
         });
     }
 
-    private void resume(Consumer consumer, Blockage blockage) {
+    private void resume(Consumer consumer, PartitionAckTracker before, Blockage blockage) {
         Set<TopicPartition> one = Set.of(blockage.partition());
         committer
                 .assigned(consumer, one)
                 .subscribe()
                 .with(loaded -> whileAssigned(blockage, () -> {
-                    consumer.seek(blockage.partition(), StartOffset.committedOr(blockage.offset()));
+                    consumer.seek(blockage.partition(), committer.restartOffset(before, blockage.offset()));
                     consumer.resume(one);
                 }));
     }

@@ -217,6 +217,12 @@ public final class PartitionAckTracker {
         return end >= 0 && isChanged ? new OffsetAndMetadata(offset, -1, text) : null;
     }
 
+    /** Returns the first unacknowledged offset, but at most {@code limit}. */
+    long firstUnacked(long limit) {
+        sweep();
+        return unacked.isEmpty() ? limit : Math.min(limit, unacked.get(0).offset());
+    }
+
     void committed(OffsetAndMetadata what) {
         committed = what;
     }

@@ -15,6 +15,7 @@ import io.rowlock.connector.commit.ChannelCommitter;
 import io.rowlock.connector.commit.CheckpointCommitHandler;
 import io.rowlock.connector.commit.CommitStrategy;
 import io.rowlock.connector.commit.OutageRedelivery;
+import io.rowlock.connector.commit.OutageStop;
 import io.rowlock.connector.commit.Redelivery;
 import io.rowlock.connector.config.ApplicationBeans;
 import io.rowlock.connector.config.ChannelGroup;
@@ -80,6 +81,7 @@ public final class IncomingChannel implements Inbound {
     private final @Nullable ExactlyOnce exactlyOnce;
     private final String name;
     private final String group;
+    private final boolean commitsInTransactions;
     private final boolean commitsOffsets;
 
     /** Null unless the commits trail the acks. */
@@ -128,7 +130,8 @@ public final class IncomingChannel implements Inbound {
         name = config.getChannel();
         revokeTimeout = Duration.ofMillis(config.getRevokeTimeout());
         group = ChannelGroup.of(config, attributes).orElseGet(this::randomGroup);
-        commitsOffsets = CommitStrategy.of(config) != CommitStrategy.IGNORE || receivers.commitInTransactions();
+        commitsInTransactions = receivers.commitInTransactions();
+        commitsOffsets = CommitStrategy.of(config) != CommitStrategy.IGNORE || commitsInTransactions;
         results = CommitStrategy.of(config) == CommitStrategy.THROTTLED
                 ? earlyAcks.resultsOf(name, receivers, this::failResult)
                 : null;
@@ -244,10 +247,16 @@ public final class IncomingChannel implements Inbound {
                 commits,
                 handler == null ? applicationListener : new ChainedRebalanceListener(handler, applicationListener));
         Redelivery redelivery = positions == null ? Redelivery.NONE : positions;
-        if (resumes && strategy == CommitStrategy.THROTTLED && GIVING_UP.contains(config.getFailureStrategy())) {
-            OutageRedelivery outages = new OutageRedelivery(name, commits, client.eventLoop());
-            listener = new ChainedRebalanceListener(outages, listener);
-            redelivery = outages;
+        if (positions == null && GIVING_UP.contains(config.getFailureStrategy())) {
+            if (strategy == CommitStrategy.CUSTOM
+                    || strategy == CommitStrategy.DELIVERED
+                    || (strategy == CommitStrategy.IGNORE && commitsInTransactions)) {
+                redelivery = new OutageStop();
+            } else {
+                OutageRedelivery outages = new OutageRedelivery(name, commits, client.eventLoop());
+                listener = new ChainedRebalanceListener(outages, listener);
+                redelivery = outages;
+            }
         }
         ConsumerConfig settings = consumer;
         if (positions != null) {
