@@ -11,12 +11,20 @@ import io.rowlock.embedded.junit.WithRowlock;
 import io.rowlock.testkit.wait.Wait;
 import io.smallrye.common.annotation.Identifier;
 import jakarta.enterprise.context.ApplicationScoped;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.eclipse.microprofile.reactive.messaging.Incoming;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests serialization and deserialization failures. */
 @WithRowlock(topics = "topic")
@@ -120,5 +128,114 @@ class UnreadableRecordsTest {
         }
         assertThat(topics.readValues("dead-letter-topic-in", 1)).containsExactly("no JSON");
         assertThat(topics.committed(GROUP, "topic")).containsEntry(0, 2L);
+    }
+
+    /** Has the method of Confluent's {@code RestClientException}. */
+    public static final class HttpException extends IOException {
+
+        private static final long serialVersionUID = 1L;
+
+        private final int status;
+
+        HttpException(int status) {
+            this.status = status;
+        }
+
+        public int getStatus() {
+            return status;
+        }
+    }
+
+    /** Fails as the serdes of a schema registry do. */
+    public static final class RegistrySerde
+            implements org.apache.kafka.common.serialization.Deserializer<String>,
+                    org.apache.kafka.common.serialization.Serializer<String> {
+
+        static final Queue<IOException> FAILURES = new ConcurrentLinkedQueue<>();
+
+        private static void lookUpSchema() {
+            IOException failure = FAILURES.poll();
+            if (failure != null) {
+                throw new org.apache.kafka.common.errors.SerializationException("Error retrieving schema", failure);
+            }
+        }
+
+        @Override
+        public String deserialize(String topic, byte[] bytes) {
+            lookUpSchema();
+            return new String(bytes, UTF_8);
+        }
+
+        @Override
+        public byte[] serialize(String topic, String text) {
+            lookUpSchema();
+            return text.getBytes(UTF_8);
+        }
+
+        @Override
+        public void configure(Map<String, ?> settings, boolean isKey) {}
+
+        @Override
+        public void close() {}
+    }
+
+    private static Map<String, String> withDeadLetters(EmbeddedBroker broker, boolean isQueue) {
+        Map<String, String> config = ofRowlock(broker, "failure-strategy", "dead-letter-queue");
+        if (isQueue) {
+            config.remove("mp.messaging.incoming.in.heartbeat.interval.ms");
+            config.put("mp.messaging.incoming.in.share-group", "true");
+            config.put("mp.messaging.incoming.in.group.id", "queue-" + UUID.randomUUID());
+        }
+        RegistrySerde.FAILURES.clear();
+        return config;
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void recordsWaitForTheSchemaRegistry(boolean isQueue, EmbeddedBroker broker) throws Exception {
+        Topics topics = new Topics(broker);
+        topics.write("topic", "unknown schema", "valid");
+        Map<String, String> config = withDeadLetters(broker, isQueue);
+        config.put("mp.messaging.incoming.in.value.deserializer", RegistrySerde.class.getName());
+        RegistrySerde.FAILURES.addAll(List.of(new HttpException(404), new ConnectException(), new HttpException(500)));
+
+        try (Application application = Application.start(config, Reader.class)) {
+            assertThat(application.bean(Reader.class).acknowledge(1)).containsExactly("valid");
+            assertThat(topics.readValues("dead-letter-topic-in", 1)).containsExactly("unknown schema");
+        }
+    }
+
+    @Test
+    void aStopDuringAnOutageOfTheRegistryGivesNoRecordUp(EmbeddedBroker broker) throws Exception {
+        new Topics(broker).write("topic", "valid");
+        Map<String, String> config = withDeadLetters(broker, false);
+        config.put("mp.messaging.incoming.in.value.deserializer", RegistrySerde.class.getName());
+        RegistrySerde.FAILURES.addAll(Collections.nCopies(1_000, new ConnectException()));
+        try (Application application = Application.start(config, Reader.class)) {
+            Wait.until("the deserializer has failed", () -> RegistrySerde.FAILURES.size() < 1_000);
+            assertThat(application.isAlive()).isTrue();
+        }
+
+        RegistrySerde.FAILURES.clear();
+        try (Application application = Application.start(config, Reader.class)) {
+            assertThat(application.bean(Reader.class).acknowledge(1)).containsExactly("valid");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aRecordWhoseResultWaitsForTheRegistryIsDeliveredAgain(boolean isQueue, EmbeddedBroker broker) {
+        Topics topics = new Topics(broker);
+        topics.write("topic", "valid");
+        broker.createTopic("out", 1);
+        Map<String, String> config = withDeadLetters(broker, isQueue);
+        config.put("mp.messaging.outgoing.out.connector", "rowlock");
+        config.put("mp.messaging.outgoing.out.value.serializer", RegistrySerde.class.getName());
+        RegistrySerde.FAILURES.add(new ConnectException());
+
+        try (Application application = Application.start(config, PropagationContract.Processor.class)) {
+            assertThat(topics.read("out", 1)).hasSize(1);
+            assertThat(application.isAlive()).isTrue();
+        }
     }
 }

@@ -3,9 +3,9 @@ package io.rowlock.connector.commit;
 import io.rowlock.client.Consumer;
 import io.rowlock.client.IncomingRecord;
 import io.rowlock.client.RebalanceListener;
-import io.rowlock.client.StartOffset;
 import io.rowlock.client.TopicPartition;
 import io.rowlock.connector.observability.Blockage;
+import io.rowlock.connector.support.RegistryOutages;
 import io.rowlock.connector.support.Timers;
 import io.rowlock.positions.Positions;
 import io.rowlock.positions.SqlFailures;
@@ -40,8 +40,9 @@ public final class OutageRedelivery implements Redelivery, RebalanceListener {
     @Override
     public boolean takesOver(IncomingRecord record, Throwable reason) {
         Blockage blockage = blockages.get(record.topicPartition());
-        return SqlFailures.isTransient(
-                reason, blockage == null || blockage.offset() != record.offset() ? 0 : blockage.ownFailures());
+        return RegistryOutages.hasFailedSerde(reason)
+                || SqlFailures.isTransient(
+                        reason, blockage == null || blockage.offset() != record.offset() ? 0 : blockage.ownFailures());
     }
 
     @Override
@@ -59,7 +60,7 @@ public final class OutageRedelivery implements Redelivery, RebalanceListener {
                         record,
                         blockage.cause());
                 rewind(consumer, delivery.partition(), blockage);
-}
+            }
         });
     }
 

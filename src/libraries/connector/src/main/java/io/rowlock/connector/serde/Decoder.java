@@ -41,12 +41,13 @@ public interface Decoder {
         Object instance = worker.instantiate(name);
         if (instance instanceof Deserializer<?> deserializer) {
             deserializer.configure(attributes, isKey);
-            return (topic, headers, bytes) -> bytes == null ? null : deserializer.deserialize(topic, bytes);
+            return (topic, headers, bytes) ->
+                    bytes == null ? null : worker.awaitRegistry(() -> deserializer.deserialize(topic, bytes));
         }
         Decoder kafkas = ForeignTypes.HAS_KAFKA ? KafkaSerdes.decoder(instance, isKey, attributes) : null;
         if (kafkas == null) {
             throw UserClasses.wrongType(instance, "Deserializer");
         }
-        return kafkas;
+        return (topic, headers, bytes) -> worker.awaitRegistry(() -> kafkas.decode(topic, headers, bytes));
     }
 }

@@ -93,10 +93,12 @@ public final class RecordDecoder {
         return worker.run(() -> {
             IdentityHashMap<IncomingRecord, Supplier<Decoded>> results = new IdentityHashMap<>();
             for (IncomingRecord record : records) {
-                if (worker.isClosed()) {
-                    return Uni.createFrom().nothing();
+                if (!worker.isClosed()) {
+                    results.put(record, tryDecode(record));
                 }
-                results.put(record, tryDecode(record));
+            }
+            if (worker.isClosed()) {
+                return Uni.createFrom().nothing();
             }
             Function<IncomingRecord, Decoded> lookup = record -> {
                 checkNotDropped(record);
@@ -197,7 +199,7 @@ public final class RecordDecoder {
             try {
                 return decoder.decode(record.topic(), headers, bytes);
             } catch (RuntimeException e) {
-                if (handler == null) {
+                if (handler == null || worker.isClosed()) {
                     throw e;
                 }
                 return handler.handle(record, isKey, e);

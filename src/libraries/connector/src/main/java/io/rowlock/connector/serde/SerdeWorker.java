@@ -2,12 +2,15 @@ package io.rowlock.connector.serde;
 
 import io.rowlock.connector.SerializationException;
 import io.rowlock.connector.support.ApiAccess;
+import io.rowlock.connector.support.RegistryOutages;
 import io.rowlock.ports.WorkerPool;
+import io.rowlock.positions.Positions;
 import io.smallrye.mutiny.Uni;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +33,7 @@ public final class SerdeWorker {
     private final List<Object> serdes = new CopyOnWriteArrayList<>();
     private volatile @Nullable Thread thread;
     private volatile boolean isClosed;
+    private final CountDownLatch closing = new CountDownLatch(1);
 
     public SerdeWorker(String channel) {
         this.channel = channel;
@@ -70,6 +74,37 @@ public final class SerdeWorker {
         });
     }
 
+    /**
+     * Repeats a deserializer's call while its schema registry is unavailable, because no record is at fault for that. Call it on the worker
+     * thread. If the channel closes meanwhile, it throws, and {@link #isClosed} is true.
+     */
+    @Nullable
+    Object awaitRegistry(Supplier<@Nullable Object> call) {
+        for (int attempt = 1; ; attempt++) {
+            try {
+                return call.get();
+            } catch (RuntimeException e) {
+                if (!RegistryOutages.isOutage(e)) {
+                    throw e;
+                }
+                warn("attempt " + attempt + " of a deserializer failed. Records wait for the schema registry", e);
+                if (closesWithin(Positions.backoffMillis(attempt))) {
+                    isClosed = true;
+                    throw e;
+                }
+            }
+        }
+    }
+
+    private boolean closesWithin(long millis) {
+        try {
+            return closing.await(millis, TimeUnit.MILLISECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return true;
+        }
+    }
+
     /** Whether the serdes may no longer be called. */
     boolean isClosed() {
         return isClosed;
@@ -91,6 +126,7 @@ public final class SerdeWorker {
             return Uni.createFrom().voidItem();
         }
         return Uni.createFrom().completionStage(() -> {
+            closing.countDown();
             CompletableFuture<Void> closed = new CompletableFuture<>();
             execute(() -> {
                 isClosed = true;
