@@ -17,9 +17,14 @@ import org.junit.jupiter.api.Test;
 class ReleasedAttributesTest {
 
     private static final Map<String, String> CHANGED_DEFAULTS = Map.of(
-            "INCOMING auto.offset.reset=latest", "INCOMING auto.offset.reset=earliest",
-            "INCOMING isolation.level=read_uncommitted", "INCOMING isolation.level=read_committed",
-            "OUTGOING propagate-record-key=false", "OUTGOING propagate-record-key=true");
+            "INCOMING auto.offset.reset=latest",
+            "INCOMING auto.offset.reset=earliest",
+            "INCOMING isolation.level=read_uncommitted",
+            "INCOMING isolation.level=read_committed",
+            "INCOMING share-group.unprocessed-record-max-age.ms=60000",
+            "INCOMING share-group.unprocessed-record-max-age.ms=",
+            "OUTGOING propagate-record-key=false",
+            "OUTGOING propagate-record-key=true");
 
     @Test
     void releasedAttributesAreKept() {

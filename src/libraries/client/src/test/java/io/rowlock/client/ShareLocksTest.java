@@ -139,6 +139,19 @@ class ShareLocksTest extends SimulatedGroup {
     }
 
     @Test
+    void byDefaultALockLastsAsLongAsItsJob() {
+        config = ShareConsumerConfig.inGroup("group");
+        start();
+
+        scheduler.advance(Duration.ofMinutes(10));
+        CompletableFuture<Void> late = acceptLast();
+        scheduler.advance(SECOND);
+
+        assertThat(late).isCompleted();
+        assertThat(acknowledged).contains("accept 0-0");
+    }
+
+    @Test
     void aSlowSubscriberGetsNoRecordInAdvance() {
         start();
         process(10, SECOND);

@@ -4,6 +4,7 @@ import io.rowlock.client.FetchConfig;
 import io.rowlock.client.IsolationLevel;
 import io.rowlock.client.OffsetReset;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 
 /**
  * The settings of a {@link ShareConsumer}.
@@ -44,7 +45,7 @@ public record ShareConsumerConfig(
         }
     }
 
-    /** Returns the defaults: all committed records from the earliest on, up to 500 acquired records, and renewal for 1 minute. */
+    /** Returns the defaults: all committed records from the earliest on, up to 500 acquired records, and renewal without a limit. */
     public static ShareConsumerConfig inGroup(String groupId) {
         return new ShareConsumerConfig(
                 groupId,
@@ -52,7 +53,7 @@ public record ShareConsumerConfig(
                 IsolationLevel.READ_COMMITTED,
                 FetchConfig.defaults(),
                 ACQUIRED_MAX,
-                Duration.ofMinutes(1));
+                ChronoUnit.FOREVER.getDuration());
     }
 
     public ShareConsumerConfig withAutoOffsetReset(OffsetReset reset) {

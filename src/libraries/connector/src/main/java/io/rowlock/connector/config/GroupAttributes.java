@@ -74,9 +74,8 @@ import java.util.Optional;
         name = GroupAttributes.RENEWAL_LIMIT,
         type = "int",
         direction = INCOMING,
-        defaultValue = "60000",
         description =
-                "How long a queue renews the lock of a message in process. An older message causes a warning, and its record is delivered "
+                "How long a queue renews the lock of a message in process, by default without a limit. The record of an older message is delivered "
                         + "again when the lock expires. 0 turns renewal off")
 public record GroupAttributes(Map<String, String> attributes) {
 

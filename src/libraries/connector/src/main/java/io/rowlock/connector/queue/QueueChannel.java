@@ -55,6 +55,9 @@ public final class QueueChannel implements Inbound {
 
     private static final long CHECK_MILLIS = 500;
 
+    /** The age at which a message causes a warning, although its lock is still renewed. */
+    private static final Duration WARNING_AGE = Duration.ofMinutes(1);
+
     /** How long closing waits for a deserializer before it interrupts it. The records are not delivered any more. */
     private static final Duration SERDE_CLOSE_LIMIT = Duration.ofSeconds(1);
 
@@ -76,7 +79,7 @@ public final class QueueChannel implements Inbound {
     private final ScheduledFuture<?> periodicCheck;
     private final AtomicBoolean hasFailed = new AtomicBoolean();
     /** Confined to the timer's thread. */
-    private @Nullable InProcess lastWarned;
+    private @Nullable String lastWarning;
 
     /**
      * @param acknowledgesEarly whether the runtime acknowledges payloads as they enter a stream, although the application has not requested that
@@ -196,23 +199,25 @@ public final class QueueChannel implements Inbound {
                 Stream.ofNullable(outage).filter(Blockage::isLasting).toList();
         metrics.blocked(lasting);
         meters.blocked(lasting);
-        Duration limit = settings.consumer().renewalLimit();
-        if (oldest == null
-                || limit.isZero()
-                || Duration.ofNanos(metrics.now() - oldest.startNanos).compareTo(limit) < 0) {
-            health.warning(outage == null ? null : "records wait for the database: " + outage);
-        } else if (oldest != lastWarned) {
-            lastWarned = oldest;
-            String text =
-                    oldest + " is not acknowledged after " + limit.toMillis() + " ms, so its lock is no longer renewed";
-            LOG.log(
-                    Level.WARNING,
-                    "Channel {0}: {1}. For slower work, raise {2}",
-                    name,
-                    text,
-                    GroupAttributes.RENEWAL_LIMIT);
-            health.warning(text);
+        String overdue = oldest == null ? null : overdue(oldest);
+        if (overdue != null && !overdue.equals(lastWarning)) {
+            LOG.log(Level.WARNING, "Channel {0}: {1}", name, overdue);
         }
+        lastWarning = overdue;
+        health.warning(overdue != null || outage == null ? overdue : "records wait for the database: " + outage);
+    }
+
+    /** Describes a message that has been unacknowledged for too long, or returns null. */
+    private @Nullable String overdue(InProcess message) {
+        Duration limit = settings.consumer().renewalLimit();
+        Duration age = Duration.ofNanos(metrics.now() - message.startNanos);
+        if (!limit.isZero() && age.compareTo(limit) >= 0) {
+            return message + " is not acknowledged after " + limit.toMillis()
+                    + " ms, so its lock is no longer renewed. For slower work, raise " + GroupAttributes.RENEWAL_LIMIT;
+        }
+        return age.compareTo(WARNING_AGE) < 0
+                ? null
+                : message + " is not acknowledged after " + WARNING_AGE.toMillis() + " ms";
     }
 
     /** Stops the channel and closes its consumer, so that other members take over the records. */

@@ -50,11 +50,7 @@ public record QueueSettings(
             ConnectorAttributesIncomingConfiguration config, GroupAttributes attributes) {
         String group = ChannelGroup.of(config, attributes.attributes())
                 .orElseThrow(() -> new IllegalArgumentException("a queue's workers need a common group. Set group.id"));
-        String limit = attributes.get(GroupAttributes.RENEWAL_LIMIT).orElse("60000");
-        if (!limit.matches("\\d{1,12}")) {
-            throw new IllegalArgumentException(
-                    GroupAttributes.RENEWAL_LIMIT + " must be a number of milliseconds, not " + limit);
-        }
+
         ConsumerConfig common = ClientConfigMapper.consumer(config);
         return new ShareConsumerConfig(
                 group,
@@ -62,7 +58,18 @@ public record QueueSettings(
                 common.isolationLevel(),
                 common.fetch(),
                 config.getMaxPollRecords(),
-                Duration.ofMillis(Long.parseLong(limit)));
+                attributes
+                        .get(GroupAttributes.RENEWAL_LIMIT)
+                        .map(QueueSettings::renewalLimit)
+                        .orElseGet(() -> ShareConsumerConfig.inGroup(group).renewalLimit()));
+    }
+
+    private static Duration renewalLimit(String millis) {
+        if (!millis.matches("\\d{1,12}")) {
+            throw new IllegalArgumentException(
+                    GroupAttributes.RENEWAL_LIMIT + " must be a number of milliseconds, not " + millis);
+        }
+        return Duration.ofMillis(Long.parseLong(millis));
     }
 
     /** Workers share their group, so a UUID in its id makes it temporary only if it is the one of this process. */
