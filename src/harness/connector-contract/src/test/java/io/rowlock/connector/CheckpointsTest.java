@@ -6,16 +6,19 @@ import static io.rowlock.connector.Topics.numbers;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.sql.SQLException;
 import io.rowlock.embedded.EmbeddedBroker;
 import io.rowlock.embedded.junit.WithRowlock;
 import io.rowlock.testkit.wait.Wait;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.TopicPartition;
 import org.eclipse.microprofile.reactive.messaging.Incoming;
 import org.eclipse.microprofile.reactive.messaging.Message;
 import org.junit.jupiter.api.Test;
@@ -130,21 +133,53 @@ class CheckpointsTest {
     }
 
     @Test
-void anOutageStopsTheChannelInsteadOfSkippingRecords(EmbeddedBroker broker, @TempDir Path directory) throws Exception {
-new Topics(broker).write("topic", "valid");
-Map<String, String> config = config(broker, directory);
-config.put("mp.messaging.incoming.in.failure-strategy", "ignore");
-try (Application application = Application.start(config, Reader.class)) {
-Message<Object> message = application.bean(Reader.class).next();
-assertThatThrownBy(() -> Wait.result(message.nack(new SQLException("Connection refused", "08001")))).hasRootCauseInstanceOf(SQLException.class);
-assertThat(application.isAlive()).isFalse();
-}
-try (Application application = Application.start(config, Reader.class)) {
-assertThat(application.bean(Reader.class).acknowledge(1)).containsExactly("valid");
-}
-}
+    void aMissingCheckpointStopsTheChannelUntilTheOffsetsAreReset(EmbeddedBroker broker, @TempDir Path directory)
+            throws Exception {
+        Topics topics = new Topics(broker);
+        topics.write("topic", numbers(0, 10));
+        try (Application application = Application.start(config(broker, directory), Adder.class)) {
+            Wait.until(
+                    "all are added", () -> application.bean(Adder.class).sum().count() == 10);
+        }
+        topics.write("topic", "10");
 
-/** Either would lose records after a crash, or their states. */
+        Map<String, String> elsewhere = config(broker, directory.resolve("empty"));
+        try (Application application = Application.start(elsewhere, Adder.class)) {
+            Wait.until("the channel ends", () -> !application.isAlive());
+            assertThat(application.liveness()).contains("checkpoint of topic-0 at offset 10, but this store lacks it");
+            assertThat(application.bean(Adder.class).sum().count()).isZero();
+        }
+
+        try (Admin admin = Admin.create(broker.clientProperties())) {
+            admin.alterConsumerGroupOffsets(GROUP, Map.of(new TopicPartition("topic", 0), new OffsetAndMetadata(0)))
+                    .all()
+                    .get();
+        }
+        try (Application application = Application.start(elsewhere, Adder.class)) {
+            Wait.until(
+                    "the state is rebuilt",
+                    () -> application.bean(Adder.class).sum().equals(new Sum(11, 55)));
+        }
+    }
+
+    @Test
+    void anOutageStopsTheChannelInsteadOfSkippingRecords(EmbeddedBroker broker, @TempDir Path directory)
+            throws Exception {
+        new Topics(broker).write("topic", "valid");
+        Map<String, String> config = config(broker, directory);
+        config.put("mp.messaging.incoming.in.failure-strategy", "ignore");
+        try (Application application = Application.start(config, Reader.class)) {
+            Message<Object> message = application.bean(Reader.class).next();
+            assertThatThrownBy(() -> Wait.result(message.nack(new SQLException("Connection refused", "08001"))))
+                    .hasRootCauseInstanceOf(SQLException.class);
+            assertThat(application.isAlive()).isFalse();
+        }
+        try (Application application = Application.start(config, Reader.class)) {
+            assertThat(application.bean(Reader.class).acknowledge(1)).containsExactly("valid");
+        }
+    }
+
+    /** Either would lose records after a crash, or their states. */
     @Test
     void checkpointsNeedPartitionOrder(EmbeddedBroker broker, @TempDir Path directory) {
         for (Map.Entry<String, String> each :

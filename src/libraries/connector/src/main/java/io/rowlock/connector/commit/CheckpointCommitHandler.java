@@ -17,6 +17,7 @@ import io.smallrye.mutiny.Uni;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -34,6 +35,8 @@ import org.jspecify.annotations.Nullable;
 public final class CheckpointCommitHandler<S> implements CommitHandler {
 
     private static final System.Logger LOG = System.getLogger(CheckpointCommitHandler.class.getName());
+
+    private static final String TAG = "checkpoint of ";
 
     private static final Duration INITIAL_BACKOFF = Duration.ofMillis(100);
     private static final Duration MAX_BACKOFF = Duration.ofSeconds(10);
@@ -64,6 +67,7 @@ public final class CheckpointCommitHandler<S> implements CommitHandler {
         return Uni.createFrom()
                 .deferred(() -> store.load(added))
                 .call(found -> requireSameTopics(consumer, found))
+                .call(found -> requireNoneMissing(consumer, added, found))
                 .onFailure(CheckpointCommitHandler::isRetried)
                 .invoke(failure -> LOG.log(
                         System.Logger.Level.WARNING,
@@ -120,8 +124,27 @@ public final class CheckpointCommitHandler<S> implements CommitHandler {
                         })));
     }
 
+    /** A tagged offset is committed only after its checkpoint is saved. So the state exists, and this store lacks it. */
+    private static Uni<?> requireNoneMissing(
+            Consumer consumer, Set<TopicPartition> added, Map<TopicPartition, Checkpoint> found) {
+        Set<TopicPartition> missing = new HashSet<>(added);
+        missing.removeAll(found.keySet());
+        if (missing.isEmpty()) {
+            return Uni.createFrom().voidItem();
+        }
+        return consumer.committed(missing)
+                .invoke(commits -> commits.forEach((partition, commit) -> {
+                    if (commit.metadata().startsWith(TAG)) {
+                        throw new UnusableCheckpointException(
+                                "The group has saved a checkpoint of " + partition + " at offset " + commit.offset()
+                                        + ", but this store lacks it. Use the store that has it, with a directory that all members share. To start without a state, reset the group's offsets: to earliest for a rebuild, or to where it should continue",
+                                null);
+                    }
+                }));
+    }
+
     private static String tag(@Nullable UUID topicId) {
-        return topicId == null ? "" : "checkpoint of " + topicId;
+        return topicId == null ? "" : TAG + topicId;
     }
 
     private static boolean isRetried(Throwable failure) {
