@@ -62,7 +62,8 @@ class BesideSmallRyeKafkaTest {
     private static void relay(EmbeddedBroker broker) {
         Topics topics = new Topics(broker);
         topics.writeWithHeaders("first", "goes", Map.of("tenant", "7"));
-        try (Application application = Application.start(config(broker), Relay.class)) {
+        try (Application application =
+                Application.start(config(broker), Relay.class, RowlockMigrationTest.Customizer.class)) {
             assertThat(topics.readValues("third", 1)).containsExactly("goes there and back");
             assertThat(topics.read("third", 1))
                     .extracting(record -> Topics.text(record.key()) + " " + Topics.header(record, "tenant"))

@@ -18,6 +18,7 @@ import jakarta.json.bind.JsonbConfig;
 import jakarta.json.bind.annotation.JsonbProperty;
 import jakarta.json.bind.annotation.JsonbTransient;
 import jakarta.json.bind.config.PropertyNamingStrategy;
+import jakarta.ws.rs.ext.ContextResolver;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -81,7 +82,7 @@ class JsonLibrariesTest {
     @ParameterizedTest
     @ValueSource(strings = {"", "jackson", "jsonb"})
     void theApplicationsOwnSettingsApply(String library, EmbeddedBroker broker) {
-        assertThat(copy(broker, library, "{\"unit_count\":7}", Plains.class, SnakeCase.class))
+        assertThat(copy(broker, library, "{\"unit_count\":7}", Plains.class, SnakeCase.class, Resolver.class))
                 .isEqualTo("{\"unit_count\":7}");
     }
 
@@ -111,6 +112,22 @@ class JsonLibrariesTest {
         assertThatThrownBy(() -> copy(broker, "", "{}", Stocks.class))
                 .hasStackTraceContaining("@JsonbTransient in " + Item.class.getName())
                 .hasStackTraceContaining("set mp.messaging.incoming.in.json-library=jsonb")
+                .hasStackTraceContaining("set mp.messaging.incoming.in.json-library=jackson");
+    }
+
+    @ApplicationScoped
+    static class Resolver implements ContextResolver<ObjectMapper> {
+
+        @Override
+        public ObjectMapper getContext(Class<?> type) {
+            return new SnakeCase().mapper();
+        }
+    }
+
+    @Test
+    void aContextResolverWhoseMapperIsNoBeanFailsTheStart(EmbeddedBroker broker) {
+        assertThatThrownBy(() -> copy(broker, "", "{}", Plains.class, Resolver.class))
+                .hasStackTraceContaining("cannot use the ContextResolver")
                 .hasStackTraceContaining("set mp.messaging.incoming.in.json-library=jackson");
     }
 

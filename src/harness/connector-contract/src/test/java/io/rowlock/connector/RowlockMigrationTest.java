@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.rowlock.connector.Dialect.Target;
 import io.rowlock.connector.OutgoingContract.Writer;
 import io.rowlock.embedded.EmbeddedBroker;
-import io.rowlock.testkit.LoggedWarnings;
 import io.rowlock.testkit.wait.Wait;
 import io.smallrye.common.annotation.Identifier;
 import io.smallrye.mutiny.Multi;
@@ -18,8 +17,12 @@ import io.smallrye.reactive.messaging.kafka.KafkaConsumerRebalanceListener;
 import io.smallrye.reactive.messaging.kafka.KafkaRecord;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
+import org.apache.kafka.clients.producer.ProducerInterceptor;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.reactive.messaging.Channel;
 import org.eclipse.microprofile.reactive.messaging.Incoming;
@@ -37,7 +40,7 @@ class RowlockMigrationTest extends MigrationContract {
     }
 
     @Test
-    void globalPropertiesApplyAndLeftoversAreNamed(EmbeddedBroker broker) throws Exception {
+    void globalPropertiesApplyAndLeftoversFailTheStart(EmbeddedBroker broker) throws Exception {
         Topics topics = new Topics(broker);
         topics.write("topic", "backlog");
         Map<String, String> config = config(broker, STRINGS, "incoming.in");
@@ -46,13 +49,49 @@ class RowlockMigrationTest extends MigrationContract {
         config.remove("mp.messaging.incoming.in.group.id");
         config.put("kafka.group.id", "billing");
         config.put("mp.messaging.connector.smallrye-kafka.isolation.level", "read_committed");
-        try (LoggedWarnings log = new LoggedWarnings("io.rowlock.connector");
-                Application application = Application.start(config, Reader.class, Listener.class, Customizer.class)) {
+        String choice = "mp.messaging.incoming.in.ignore-kafka-customizations";
+
+        for (Class<?> bean : List.of(Listener.class, Customizer.class)) {
+            assertThatThrownBy(() -> Application.start(config, Reader.class, bean))
+                    .hasStackTraceContaining("cannot apply [" + bean.getName())
+                    .hasStackTraceContaining("set " + choice + "=true");
+        }
+        for (String property : List.of("kafka.interceptor.classes", "mp.messaging.connector.smallrye-kafka.group.id")) {
+            Map<String, String> leftover = new HashMap<>(config);
+            leftover.put(property, "other");
+            assertThatThrownBy(() -> Application.start(leftover, Reader.class))
+                    .hasStackTraceContaining(property)
+                    .hasStackTraceContaining("set " + choice + "=true");
+        }
+
+        config.putAll(Map.of(choice, "true", "kafka.interceptor.classes", "other"));
+        try (Application application = Application.start(config, Reader.class, Listener.class, Customizer.class)) {
             assertThat(application.bean(Reader.class).acknowledge(1)).containsExactly("backlog");
-            assertThat(String.join("\n", log.messages()))
-                    .contains("smallrye-kafka.isolation.level", Listener.class.getName(), Customizer.class.getName());
         }
         assertThat(topics.committed("billing", "topic")).containsEntry(0, 1L);
+    }
+
+    @ApplicationScoped
+    @Identifier("out")
+    static class Masking implements ProducerInterceptor<String, String> {
+
+        @Override
+        public ProducerRecord<String, String> onSend(ProducerRecord<String, String> record) {
+            return new ProducerRecord<>(record.topic(), "***");
+        }
+
+        @Override
+        public void configure(Map<String, ?> settings) {}
+
+        @Override
+        public void close() {}
+    }
+
+    @Test
+    void aProducerInterceptorFailsTheStart(EmbeddedBroker broker) {
+        assertThatThrownBy(
+                        () -> Application.start(config(broker, STRINGS, "outgoing.out"), Writer.class, Masking.class))
+                .hasStackTraceContaining("cannot apply [" + Masking.class.getName());
     }
 
     @ApplicationScoped

@@ -93,6 +93,14 @@ import org.eclipse.microprofile.reactive.messaging.spi.Connector;
         description = "Whether to write messages with `OutgoingCloudEventMetadata` as Cloud Events, and to add "
                 + "`IncomingCloudEventMetadata` to consumed events")
 @ConnectorAttribute(
+        name = "ignore-kafka-customizations",
+        type = "boolean",
+        direction = INCOMING_AND_OUTGOING,
+        defaultValue = "false",
+        description =
+                "Whether the channel starts although it cannot apply what the application has set up for Kafka's clients: interceptors, "
+                        + "a `ClientCustomizer`, a `KafkaConsumerRebalanceListener`, or the properties of the connector `smallrye-kafka`")
+@ConnectorAttribute(
         name = "json-library",
         type = "string",
         direction = INCOMING_AND_OUTGOING,

@@ -124,11 +124,7 @@ record JsonCheck(BeanManager beans) {
                     + prefix + ChannelJson.ATTRIBUTE + "=" + ChannelJson.JSONB + " or " + prefix + ChannelJson.ATTRIBUTE
                     + "=" + ChannelJson.JACKSON);
         }
-        if (ForeignTypes.HAS_JSONB) {
-            checkResolvers(
-                    channel,
-                    json.isJsonb() ? "jakarta.json.bind.Jsonb" : "com.fasterxml.jackson.databind.ObjectMapper");
-        }
+        checkResolvers(channel, json, prefix);
     }
 
     /** Returns the key and the value of a signature such as {@code Multi<Record<K, V>>}, as far as they are JSON. */
@@ -146,17 +142,21 @@ record JsonCheck(BeanManager beans) {
     }
 
     /** JAX-RS takes its settings from a {@code ContextResolver}, which the connector does not call. */
-    private void checkResolvers(String channel, String mapper) {
+    private void checkResolvers(String channel, ChannelJson json, String prefix) {
+        String mapper = json.isJsonb() ? "jakarta.json.bind.Jsonb" : "com.fasterxml.jackson.databind.ObjectMapper";
         Set<String> types = beans.getBeans(Object.class, Any.Literal.INSTANCE).stream()
                 .flatMap(bean -> bean.getTypes().stream())
                 .map(Type::getTypeName)
                 .collect(Collectors.toSet());
         if (types.contains("jakarta.ws.rs.ext.ContextResolver<" + mapper + ">") && !types.contains(mapper)) {
-            LOG.log(
-                    System.Logger.Level.WARNING,
-                    "Channel {0} ignores the ContextResolver of JAX-RS. To apply its JSON settings, also produce the {1} as a bean",
-                    channel,
-                    mapper);
+            String problem = "Channel " + channel
+                    + " cannot use the ContextResolver of JAX-RS. To apply its JSON settings, also produce the "
+                    + mapper + " as a bean";
+            if (!json.isChosen()) {
+                throw new IllegalArgumentException(problem + ". To run without them, set " + prefix
+                        + ChannelJson.ATTRIBUTE + "=" + (json.isJsonb() ? ChannelJson.JSONB : ChannelJson.JACKSON));
+            }
+            LOG.log(System.Logger.Level.WARNING, problem);
         }
     }
 }

@@ -1,10 +1,16 @@
 package io.rowlock.connector.cdi;
 
 import io.rowlock.connector.KeyValueFromKafkaRecordExtractor;
+import io.rowlock.connector.attribute.ConnectorAttributesIncomingConfiguration;
+import io.rowlock.connector.attribute.ConnectorAttributesOutgoingConfiguration;
 import io.rowlock.connector.compat.ForeignTypes;
+import io.rowlock.connector.config.ChannelGroup;
 import io.rowlock.connector.config.ChannelSignatures;
+import io.rowlock.connector.config.KafkaCustomizations;
+import io.rowlock.connector.config.ResolvedConfig;
 import io.rowlock.connector.converter.RecordConverter;
 import io.smallrye.common.annotation.Identifier;
+import io.smallrye.reactive.messaging.annotations.ConnectorAttribute.Direction;
 import io.smallrye.reactive.messaging.keyed.KeyValueExtractor;
 import io.smallrye.reactive.messaging.keyed.KeyedMulti;
 import jakarta.enterprise.inject.Any;
@@ -14,17 +20,15 @@ import java.lang.annotation.Annotation;
 import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 import org.eclipse.microprofile.config.Config;
+import org.eclipse.microprofile.reactive.messaging.spi.ConnectorFactory;
 
-/** Reports the properties, beans and signatures of an application that only SmallRye's Kafka connector would use. */
+/** Rejects the beans and signatures of an application that only SmallRye's Kafka connector would use. */
 final class MigrationCheck {
-
-    private static final System.Logger LOG = System.getLogger(MigrationCheck.class.getName());
 
     private static final Pattern INCOMING_TYPES = Pattern.compile(
             Pattern.quote(ForeignTypes.SMALLRYE) + "((Incoming)?KafkaRecord(Batch)?|commit\\.CheckpointMetadata)\\b");
@@ -38,32 +42,61 @@ final class MigrationCheck {
         this.signatures = new ChannelSignatures(beans);
     }
 
-    /** Warns of what applies to all channels of SmallRye's connector, unless a channel still uses that connector. */
-    void checkApplication(Config root) {
-        Set<String> leftovers = new TreeSet<>();
-        for (String property : root.getPropertyNames()) {
-            String name = property.toLowerCase(Locale.ROOT);
-            if (name.matches("mp.messaging.connector.smallrye.kafka..+")) {
-                leftovers.add(property);
-            } else if (name.matches("mp.messaging.*connector")
-                    && "smallrye-kafka".equals(root.getConfigValue(property).getValue())) {
-                return;
-            }
+    /** Rejects the beans that SmallRye's connector would call for a channel, unless they serve a channel that still uses that connector. */
+    void checkBeans(ResolvedConfig resolved, Direction direction, KafkaCustomizations customizations, Config root) {
+        List<String> remaining = smallRyeChannels(root);
+        if (remaining.isEmpty()) {
+            rejectBeans(
+                    customizations,
+                    "io.smallrye.reactive.messaging.ClientCustomizer<java.util.Map<",
+                    Any.Literal.INSTANCE,
+                    "Produce its settings as a Map<String, Object> with @Identifier(\"default-kafka-broker\") instead");
         }
-        if (!leftovers.isEmpty()) {
-            LOG.log(
-                    System.Logger.Level.WARNING,
-                    "The connector rowlock does not use {0}. Rename them to mp.messaging.connector.rowlock.*",
-                    leftovers);
+        if (direction == Direction.OUTGOING) {
+            rejectBeans(
+                    customizations,
+                    "org.apache.kafka.clients.producer.ProducerInterceptor",
+                    Identifier.Literal.of(new ConnectorAttributesOutgoingConfiguration(resolved.config()).getChannel()),
+                    "Implement io.smallrye.reactive.messaging.OutgoingInterceptor instead");
+            return;
         }
-        warnOfBeans(
-                "io.smallrye.reactive.messaging.ClientCustomizer<java.util.Map<",
-                Any.Literal.INSTANCE,
-                "Produce its settings as a Map<String, Object> with @Identifier(\"default-kafka-broker\")");
+        ConnectorAttributesIncomingConfiguration settings =
+                new ConnectorAttributesIncomingConfiguration(resolved.config());
+        String group = ChannelGroup.of(settings, resolved.attributes()).orElse("");
+        if (settings.getConsumerRebalanceListenerName().isEmpty()
+                && remaining.stream().noneMatch(prefix -> readsInGroup(prefix, group, root))) {
+            rejectBeans(
+                    customizations,
+                    ForeignTypes.SMALLRYE + "KafkaConsumerRebalanceListener",
+                    Identifier.Literal.of(group),
+                    "Implement io.rowlock.client.RebalanceListener instead");
+        }
+    }
+
+    /** Returns the prefixes of the channels that use SmallRye's connector. */
+    private static List<String> smallRyeChannels(Config root) {
+        return StreamSupport.stream(root.getPropertyNames().spliterator(), false)
+                .filter(property -> property.toLowerCase(Locale.ROOT).matches("mp.messaging.*connector")
+                        && "smallrye-kafka".equals(root.getConfigValue(property).getValue()))
+                .map(property -> property.substring(0, property.length() - "connector".length()))
+                .toList();
+    }
+
+    private static boolean readsInGroup(String prefix, String group, Config root) {
+        return prefix.startsWith(ConnectorFactory.INCOMING_PREFIX)
+                && Stream.of(
+                                prefix + "group.id",
+                                "mp.messaging.connector.smallrye-kafka.group.id",
+                                "kafka.group.id",
+                                "quarkus.application.name")
+                        .flatMap(property -> root.getOptionalValue(property, String.class).stream())
+                        .findFirst()
+                        .filter(group::equals)
+                        .isPresent();
     }
 
     /** @throws IllegalArgumentException if a method or an injection point needs a message type of SmallRye's connector */
-    void checkIncoming(String channel, String group) {
+    void checkIncoming(String channel) {
         if (!ForeignTypes.HAS_SMALLRYE_KAFKA) {
             return;
         }
@@ -76,18 +109,11 @@ final class MigrationCheck {
                         + " IncomingKafkaRecordBatchMetadata or io.rowlock.connector.CheckpointMetadata");
             }
         }
-        warnOfBeans(
-                ForeignTypes.SMALLRYE + "KafkaConsumerRebalanceListener",
-                Identifier.Literal.of(group),
-                "Implement io.rowlock.client.RebalanceListener");
     }
 
     /** @throws IllegalArgumentException if the channel is injected as SmallRye's transactional emitter */
     void checkOutgoing(String channel) {
-        warnOfBeans(
-                "org.apache.kafka.clients.producer.ProducerInterceptor",
-                Identifier.Literal.of(channel),
-                "Implement io.smallrye.reactive.messaging.OutgoingInterceptor");
+
         if (ForeignTypes.HAS_SMALLRYE_KAFKA
                 && signatures.injectedTypes(channel).stream()
                         .anyMatch(type -> type.getTypeName().startsWith(TRANSACTIONS))) {
@@ -112,11 +138,12 @@ final class MigrationCheck {
                         .anyMatch(type -> type != KeyValueFromKafkaRecordExtractor.class);
     }
 
-    private void warnOfBeans(String typePrefix, Annotation qualifier, String advice) {
+    private void rejectBeans(
+            KafkaCustomizations customizations, String typePrefix, Annotation qualifier, String advice) {
         List<String> ignored =
                 applicationBeans(typePrefix, qualifier).map(Class::getName).toList();
         if (!ignored.isEmpty()) {
-            LOG.log(System.Logger.Level.WARNING, "The connector rowlock does not call {0}. {1}", ignored, advice);
+            customizations.reject(ignored, advice);
         }
     }
 

@@ -13,6 +13,7 @@ import io.rowlock.connector.config.ChannelGroup;
 import io.rowlock.connector.config.ChannelSignatures;
 import io.rowlock.connector.config.GroupAttributeCheck;
 import io.rowlock.connector.config.GroupAttributes;
+import io.rowlock.connector.config.KafkaCustomizations;
 import io.rowlock.connector.config.Receivers;
 import io.rowlock.connector.config.ResolvedConfig;
 import io.rowlock.connector.config.SharedGroupCheck;
@@ -131,9 +132,7 @@ public class RowlockConnector implements InboundConnector, OutboundConnector, He
         ConnectorAttributesIncomingConfiguration settings =
                 new ConnectorAttributesIncomingConfiguration(resolved.config());
         MigrationCheck migration = new MigrationCheck(beanManager);
-        migration.checkIncoming(
-                settings.getChannel(),
-                ChannelGroup.of(settings, resolved.attributes()).orElse(""));
+        migration.checkIncoming(settings.getChannel());
         new JsonCheck(beanManager)
                 .checkIncoming(settings.getChannel(), resolved.attributes(), beans.json(resolved.attributes()));
         SqlModes sql = sqlModes();
@@ -309,16 +308,17 @@ public class RowlockConnector implements InboundConnector, OutboundConnector, He
 
     private ResolvedConfig resolve(Config config, Direction direction) {
         Config root = ConfigProvider.getConfig();
-        if (incoming.isEmpty() && outgoing.isEmpty()) {
-            new MigrationCheck(beanManager).checkApplication(root);
-        }
+
         String channel = config.getValue(ConnectorFactory.CHANNEL_NAME_ATTRIBUTE, String.class);
         Map<String, Attribute> attributes = AttributeSources.collect(channel, config, root, beans);
+        KafkaCustomizations customizations = new KafkaCustomizations(channel, direction, attributes);
+        customizations.checkProperties(root);
         List<Attribute> effective = AttributeCheck.check(channel, direction, attributes, root);
         if (direction == Direction.INCOMING) {
             GroupAttributeCheck.check(channel, effective, beans.defaultGroupProtocol());
         }
         ResolvedConfig resolved = ResolvedConfig.of(config, effective);
+        new MigrationCheck(beanManager).checkBeans(resolved, direction, customizations, root);
         if (direction == Direction.INCOMING) {
             sharedGroups.add(resolved, effective);
         }

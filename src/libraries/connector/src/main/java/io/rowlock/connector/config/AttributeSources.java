@@ -101,8 +101,13 @@ public final class AttributeSources {
     }
 
     /** The form that survives in an environment variable, which has neither case nor punctuation. */
-    private static String dotted(String name) {
+    static String dotted(String name) {
         return name.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]", ".");
+    }
+
+    /** Returns the attribute that the end of a property or of an environment variable names. */
+    static String attributeName(String suffix) {
+        return KNOWN.getOrDefault(dotted(suffix), isVariable(suffix) ? dotted(suffix) : suffix);
     }
 
     private static boolean isVariable(String name) {
@@ -129,12 +134,12 @@ public final class AttributeSources {
                                 ? new Attribute(name, value.getValue(), Scope.CONNECTOR, value.getName())
                                 : new Attribute(name, value.getValue(), Scope.CHANNEL, name));
             } else if (isUnresolved(value)) {
-throw new IllegalArgumentException(unresolved(value));
-}
-}
-}
+                throw new IllegalArgumentException(unresolved(value));
+            }
+        }
+    }
 
-private void addMap(String identifier, @Nullable Map<String, Object> map) {
+    private void addMap(String identifier, @Nullable Map<String, Object> map) {
         if (map != null) {
             map.forEach((name, value) -> {
                 if (value != null && !value.equals(QUARKUS_SSL_ENGINE)) {
@@ -158,49 +163,48 @@ private void addMap(String identifier, @Nullable Map<String, Object> map) {
         KNOWN.values().forEach(name -> properties.put(name, GLOBAL_PREFIX + name));
         for (String property : root.getPropertyNames()) {
             if (property.toLowerCase(Locale.ROOT).matches("kafka[._].+")) {
-                String rest = property.substring(GLOBAL_PREFIX.length());
-                String name = KNOWN.getOrDefault(dotted(rest), isVariable(rest) ? dotted(rest) : rest);
+                String name = attributeName(property.substring(GLOBAL_PREFIX.length()));
                 boolean resolves = root.getConfigValue(GLOBAL_PREFIX + name).getRawValue() != null;
                 properties.put(name, resolves ? GLOBAL_PREFIX + name : property);
             }
         }
         Map<String, ConfigValue> unresolved = new TreeMap<>();
-properties.forEach((name, property) -> {
-ConfigValue value = root.getConfigValue(property);
-if (value.getValue() != null) {
-inherit(name, value.getValue(), property);
-} else if (isUnresolved(value) && !isSet(name)) {
-unresolved.put(name, value);
-}
-});
-// Unless a serde of the application receives it, an unknown property is another program's.
-boolean hasSerde = AttributeCheck.hasCustomSerde(found.values());
-unresolved.forEach((name, value) -> {
-if (hasSerde || KNOWN.containsValue(name)) {
-throw new IllegalArgumentException(unresolved(value));
-}
-LOG.log(System.Logger.Level.WARNING, unresolved(value));
-});
-}
+        properties.forEach((name, property) -> {
+            ConfigValue value = root.getConfigValue(property);
+            if (value.getValue() != null) {
+                inherit(name, value.getValue(), property);
+            } else if (isUnresolved(value) && !isSet(name)) {
+                unresolved.put(name, value);
+            }
+        });
+        // Unless a serde of the application receives it, an unknown property is another program's.
+        boolean hasSerde = AttributeCheck.hasCustomSerde(found.values());
+        unresolved.forEach((name, value) -> {
+            if (hasSerde || KNOWN.containsValue(name)) {
+                throw new IllegalArgumentException(unresolved(value));
+            }
+            LOG.log(System.Logger.Level.WARNING, unresolved(value));
+        });
+    }
 
-private static boolean isUnresolved(ConfigValue value) {
-return value.getRawValue() != null && !value.getRawValue().isEmpty();
-}
+    private static boolean isUnresolved(ConfigValue value) {
+        return value.getRawValue() != null && !value.getRawValue().isEmpty();
+    }
 
-/** Omits the value, which may contain a secret. */
-private String unresolved(ConfigValue value) {
-return "Channel " + channel + ": an expression in " + value.getName()
-+ " refers to an unset property. Set that property, or give the expression a default, as in ${NAME:default}";
-}
+    /** Omits the value, which may contain a secret. */
+    private String unresolved(ConfigValue value) {
+        return "Channel " + channel + ": an expression in " + value.getName()
+                + " refers to an unset property. Set that property, or give the expression a default, as in ${NAME:default}";
+    }
 
     /** An empty value counts as unset, as everywhere in MicroProfile Config. */
-private boolean isSet(String name) {
-Attribute attribute = found.get(name);
-return attribute != null && !attribute.value().isEmpty();
-}
+    private boolean isSet(String name) {
+        Attribute attribute = found.get(name);
+        return attribute != null && !attribute.value().isEmpty();
+    }
 
-private void inherit(String name, String value, String source) {
-if (!value.isEmpty() && !isSet(name)) {
+    private void inherit(String name, String value, String source) {
+        if (!value.isEmpty() && !isSet(name)) {
             found.put(name, new Attribute(name, value, Scope.INHERITED, source));
         }
     }

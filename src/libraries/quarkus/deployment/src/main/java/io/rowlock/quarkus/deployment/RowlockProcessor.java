@@ -78,6 +78,8 @@ public class RowlockProcessor {
         return UnremovableBeanBuildItem.beanTypes(
                 DotName.createSimple(ObjectMapper.class),
                 DotName.createSimple("jakarta.json.bind.Jsonb"),
+                DotName.createSimple("io.smallrye.reactive.messaging.ClientCustomizer"),
+                DotName.createSimple("org.apache.kafka.clients.producer.ProducerInterceptor"),
                 DotName.createSimple("io.quarkus.tls.TlsConfigurationRegistry"));
     }
 
