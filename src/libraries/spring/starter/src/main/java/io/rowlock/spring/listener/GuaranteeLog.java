@@ -7,7 +7,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import javax.sql.DataSource;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
-import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.kafka.config.KafkaListenerEndpoint;
 import org.springframework.kafka.listener.AbstractMessageListenerContainer;
@@ -19,7 +18,7 @@ import org.springframework.transaction.support.AbstractPlatformTransactionManage
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
- * Logs each listener's guarantee, and warns once of an at-least-once listener that starts a database transaction. That concerns the calls
+ * Logs each listener's guarantee, and stops an at-least-once listener that would commit a database transaction. That concerns the calls
  * that {@link ListenerIntents} cannot see at the start, such as those of event listeners. Thread-safe.
  */
 public final class GuaranteeLog implements BeanPostProcessor {
@@ -31,6 +30,16 @@ public final class GuaranteeLog implements BeanPostProcessor {
             + ListenerMethods.SWITCH + "=false\" to its @KafkaListener";
 
     private record Watched(String name, ListenerMethods methods, MessageListenerContainer container) {}
+
+    /** Unlike an exception, it stops the consumer and fails the liveness. An error handler would give up each record in turn. */
+    private static final class UnclearIntentError extends Error {
+
+        private static final long serialVersionUID = 1L;
+
+        UnclearIntentError(String message) {
+            super(message);
+        }
+    }
 
     private final Set<Watched> watched = ConcurrentHashMap.newKeySet();
 
@@ -67,10 +76,11 @@ public final class GuaranteeLog implements BeanPostProcessor {
             // The application may have set an immutable list.
             List<TransactionExecutionListener> listeners = new ArrayList<>(manager.getTransactionExecutionListeners());
             listeners.add(new TransactionExecutionListener() {
+                /** The manager rolls back if this throws. Before the begin, nothing tells that the transaction is a database's. */
                 @Override
-                public void afterBegin(TransactionExecution transaction, @Nullable Throwable failure) {
-                    if (failure == null && !transaction.isReadOnly()) {
-                        warnOfCallingListener();
+                public void beforeCommit(TransactionExecution transaction) {
+                    if (!transaction.isReadOnly()) {
+                        rejectCallingListener();
                     }
                 }
             });
@@ -79,18 +89,18 @@ public final class GuaranteeLog implements BeanPostProcessor {
         return bean;
     }
 
-    private void warnOfCallingListener() {
+    private void rejectCallingListener() {
         String group = KafkaUtils.getConsumerGroupId();
         if (group == null
                 || TransactionSynchronizationManager.getResourceMap().keySet().stream()
                         .noneMatch(DataSource.class::isInstance)) {
             return;
         }
-        for (Watched listener : List.copyOf(watched)) {
+        for (Watched listener : watched) {
             if (group.equals(listener.container().getGroupId())
-                    && listener.methods().isOnTheStack()
-                    && watched.remove(listener)) {
-                LOG.warn(listener.name() + " starts a database transaction, but is not exactly-once. " + ADVICE);
+                    && listener.methods().isOnTheStack()) {
+                throw new UnclearIntentError(
+                        listener.name() + " starts a database transaction, but is not exactly-once. " + ADVICE);
             }
         }
     }

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rowlock.testkit.tier.SafetyTier;
 import io.rowlock.testkit.wait.Wait;
 import java.util.List;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
+import org.springframework.kafka.config.KafkaListenerEndpointRegistry;
 import org.springframework.kafka.core.KafkaTemplate;
 
 @SpringBootTest
@@ -28,17 +30,24 @@ class GuaranteeLogTest {
     }
 
     @Test
-    void warnsOnceOfTheListenerThatLeavesItsTransactionToAService(
-            @Autowired CapturedLog log, @Autowired KafkaTemplate<String, String> kafka) {
-        for (String topic : List.of("reads", "accepts", "joins", "writes")) {
+    void stopsTheListenerThatLeavesItsTransactionToAService(
+            @Autowired KafkaTemplate<String, String> kafka, @Autowired KafkaListenerEndpointRegistry registry) {
+        for (String topic : List.of("reads", "accepts", "joins")) {
             kafka.send(topic, topic + " a").join();
             kafka.send(topic, topic + " z").join();
             Wait.until("the last record of " + topic, () -> ServiceListeners.SERVED.contains(topic + " z"));
         }
 
-        assertThat(log.linesWith("WARN " + LISTENER))
-                .singleElement()
-                .asString()
+        kafka.send("writes", "writes a").join();
+        kafka.send("writes", "writes z").join();
+
+        Wait.until(
+                "the listener has stopped",
+                () -> !Objects.requireNonNull(registry.getListenerContainer("writes"))
+                        .isRunning());
+        assertThat(ServiceListeners.rejection)
                 .contains(".writes (writes) starts a database transaction", "Put @Transactional on the listener");
+        assertThat(ServiceListeners.SERVED).contains("writes a").doesNotContain("writes z");
+        assertThat(ServiceListeners.ROLLED_BACK).containsExactly("writes a");
     }
 }

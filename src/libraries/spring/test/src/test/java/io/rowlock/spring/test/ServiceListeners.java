@@ -4,12 +4,18 @@ import io.rowlock.spring.OutboxTemplate;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.springframework.kafka.annotation.KafkaListener;
 import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /** Listeners of one group that call a transactional service. Each listener's id is also its topic. */
 class ServiceListeners {
     static final Set<String> SERVED = ConcurrentHashMap.newKeySet();
+
+    static final Set<String> ROLLED_BACK = ConcurrentHashMap.newKeySet();
+    static volatile @Nullable String rejection;
 
     private final Service service;
     private final Consumer<String> writer;
@@ -22,7 +28,12 @@ class ServiceListeners {
     /** The start cannot see where a call through the JDK's interface leads. */
     @KafkaListener(id = "writes", topics = "writes", groupId = "services")
     public void writes(String value) {
-        writer.accept(value);
+        try {
+            writer.accept(value);
+        } catch (Error e) {
+            rejection = e.getMessage();
+            throw e;
+        }
     }
 
     @KafkaListener(id = "reads", topics = "reads", groupId = "services")
@@ -51,6 +62,14 @@ class ServiceListeners {
         @Transactional
         public void write(String value) {
             outbox.send("served", value);
+            TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+                @Override
+                public void afterCompletion(int status) {
+                    if (status == STATUS_ROLLED_BACK) {
+                        ROLLED_BACK.add(value);
+                    }
+                }
+            });
             SERVED.add(value);
         }
 
