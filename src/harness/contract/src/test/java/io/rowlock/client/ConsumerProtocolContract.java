@@ -158,6 +158,13 @@ abstract class ConsumerProtocolContract extends BrokerContract {
                         .await()
                         .atMost(PATIENCE))
                 .hasMessageContaining("ILLEGAL_GENERATION");
+        Wait.until(
+                "the former owner has its new epoch",
+                () -> first.consumer.groupMetadata().generation() > early.generation());
+        assertThatThrownBy(() -> producer.withTransaction(tx -> tx.sendOffsets(moved, first.consumer.groupMetadata()))
+                        .await()
+                        .atMost(PATIENCE))
+                .isInstanceOf(NotAssignedException.class);
         producer.withTransaction(tx -> tx.sendOffsets(moved, second.consumer.groupMetadata()))
                 .await()
                 .atMost(PATIENCE);

@@ -36,7 +36,7 @@ public final class Transaction {
 
     /**
      * Adds a group's offsets to the transaction. Fails with a {@link RefusedException} if the group has rebalanced since
-     * {@code group} was taken.
+     * {@code group} was taken, and with a {@link NotAssignedException} if the consumer no longer has one of the partitions.
      *
      * @param group the result of {@link Consumer#groupMetadata} when the records were delivered
      */

@@ -2,6 +2,7 @@ package io.rowlock.connector.transaction;
 
 import io.rowlock.client.GroupMetadata;
 import io.rowlock.client.IncomingRecord;
+import io.rowlock.client.NotAssignedException;
 import io.rowlock.client.OffsetAndMetadata;
 import io.rowlock.client.RefusedException;
 import io.rowlock.client.TopicPartition;
@@ -120,10 +121,11 @@ final class ConsumedRecords {
     }
 
     private static boolean isRebalance(Throwable failure) {
-        return failure instanceof RefusedException rejection
-                && (rejection.errorCode() == ErrorCode.ILLEGAL_GENERATION
-                        || rejection.errorCode() == ErrorCode.STALE_MEMBER_EPOCH
-                        || rejection.errorCode() == ErrorCode.UNKNOWN_MEMBER_ID);
+        return failure instanceof NotAssignedException
+                || (failure instanceof RefusedException rejection
+                        && (rejection.errorCode() == ErrorCode.ILLEGAL_GENERATION
+                                || rejection.errorCode() == ErrorCode.STALE_MEMBER_EPOCH
+                                || rejection.errorCode() == ErrorCode.UNKNOWN_MEMBER_ID));
     }
 
     private TransactionAbortedException outdated(@Nullable Throwable cause) {

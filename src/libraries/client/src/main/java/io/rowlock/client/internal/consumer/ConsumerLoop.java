@@ -273,7 +273,11 @@ public final class ConsumerLoop {
         if (joined == null) {
             throw new IllegalStateException("the consumer has not joined group " + group.id() + " yet");
         }
-        return new GroupMetadata(group.id(), joined.generation(), joined.memberId(), joined.instanceId());
+        return new GroupMetadata(
+                group.id(),
+                joined.generation(),
+                MemberAssignments.register(joined.memberId(), assignment),
+                joined.instanceId());
     }
 
     private static IllegalStateException noGroup() {

@@ -11,6 +11,7 @@ import io.rowlock.client.TopicPartition;
 import io.rowlock.client.TransactionAbortedException;
 import io.rowlock.client.internal.ApiAccess;
 import io.rowlock.client.internal.ClientLoop;
+import io.rowlock.client.internal.consumer.MemberAssignments;
 import io.rowlock.client.internal.producer.Sender;
 import java.util.HashSet;
 import java.util.Map;
@@ -74,7 +75,8 @@ public final class OngoingTransaction {
         }
         return offsets.isEmpty()
                 ? CompletableFuture.completedFuture(null)
-                : enqueue(() -> requests.commitOffsets(offsets, group, this::failure));
+                : enqueue(() -> requests.commitOffsets(offsets, group, this::failure)
+                        .thenRun(() -> MemberAssignments.requireAssigned(group, offsets.keySet())));
     }
 
     private @Nullable RuntimeException rejection() {
