@@ -35,6 +35,7 @@ import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -87,22 +88,28 @@ public final class RowlockClient {
      * Creates a client. A rejected handshake or login fails its operations with an {@link AuthenticationException}.
      * Close the client before closing {@code vertx}.
      *
-     * @throws IllegalArgumentException if the JVM does not support the TLS settings
+     * @throws IllegalArgumentException if the JVM does not support the TLS settings, or if an address has a prefix such as {@code SASL_SSL://} that {@code security} does not fulfil
      */
     public static RowlockClient create(Vertx vertx, ClientConfig config, ClientSecurity security) {
         TlsConfig tls = security.tls();
-        for (String server : config.bootstrapServers()) {
-            if (tls == null && security.sasl() == null && BrokerAddress.hasSecureProtocolPrefix(server)) {
-                LOG.log(
-                        System.Logger.Level.WARNING,
-                        "Client {0} connects to {1} without TLS or SASL: the prefix does not select the security protocol",
-                        config.clientId(),
-                        server);
-            }
-        }
+        config.bootstrapServers().forEach(server -> checkPrefix(server, security));
         ClientLoop loop = newLoop(vertx);
         TcpPeerNetwork tcp = new TcpPeerNetwork(vertx, resources(loop.clock()), config.clientId());
         return new RowlockClient(config, loop, tls == null ? tcp : tcp.withTls(tls.toClientTls()), security.sasl());
+    }
+
+    /** The prefix is a listener's name and selects nothing. A connection must not be weaker than it reads. */
+    private static void checkPrefix(String server, ClientSecurity security) {
+        if (BrokerAddress.hasSecureProtocolPrefix(server)) {
+            String protocol = server.substring(0, server.indexOf(':')).strip().toUpperCase(Locale.ROOT);
+            if ((protocol.endsWith("SSL") && security.tls() == null)
+                    || (protocol.startsWith("SASL") && security.sasl() == null)) {
+                throw new IllegalArgumentException(
+                        "The address " + server.strip() + " names " + protocol + ", but the client would connect with "
+                                + security.protocol() + ". Configure the security protocol " + protocol
+                                + " (security.protocol or ClientSecurity), or remove the prefix");
+            }
+        }
     }
 
     static ClientLoop newLoop(Vertx vertx) {

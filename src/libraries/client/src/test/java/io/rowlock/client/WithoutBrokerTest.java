@@ -54,4 +54,18 @@ class WithoutBrokerTest {
         producer.close(Duration.ofMillis(100)).await().atMost(PATIENCE);
         assertThat(catchThrowable(outcome::join)).hasMessageContaining("closed before the record was delivered");
     }
+
+    @Test
+    void anAddressMustNotNameMoreSecurityThanTheClientHas() {
+        ClientSecurity login = ClientSecurity.saslPlaintext(SaslConfig.plain("alice", "secret"));
+
+        assertThat(catchThrowable(() -> RowlockClient.create(vertx, ClientConfig.of("ssl://127.0.0.1:1"))))
+                .hasMessageContaining("names SSL, but the client would connect with PLAINTEXT");
+        assertThat(catchThrowable(() -> RowlockClient.create(vertx, ClientConfig.of("SASL_SSL://127.0.0.1:1"), login)))
+                .hasMessageContaining("names SASL_SSL, but the client would connect with SASL_PLAINTEXT");
+        RowlockClient.create(vertx, ClientConfig.of("SASL_PLAINTEXT://127.0.0.1:1"), login)
+                .close()
+                .await()
+                .atMost(PATIENCE);
+    }
 }
