@@ -3,6 +3,7 @@ package io.rowlock.connector;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.embedded.EmbeddedBroker;
+import io.rowlock.testkit.wait.Wait;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
@@ -46,7 +47,7 @@ class RowlockPropagationTest extends PropagationContract {
         "Integer, Integer,, 00000007",
         ", Integer,, 00000007",
         "Integer, String,, 37",
-        "Integer, Long,,",
+        "Integer, Long, propagate-record-key=false,",
         ",, key=A, 41",
         ",, propagate-record-key=false,"
     })
@@ -70,6 +71,17 @@ class RowlockPropagationTest extends PropagationContract {
             assertThat(topics.read("to", 1).get(0).key())
                     .isEqualTo(expected == null ? null : HexFormat.of().parseHex(expected));
             assertThat(application.isAlive()).isTrue();
+        }
+    }
+
+    @Test
+    void aKeyThatItsChannelCannotWriteFailsTheRecord(EmbeddedBroker broker) {
+        new Topics(broker).writeKeyed("from", 7, "text");
+        Map<String, String> config =
+                config(broker, "key.serializer", "org.apache.kafka.common.serialization.LongSerializer");
+        try (Application application = Application.start(config, Processor.class)) {
+            Wait.until("the channel stops", () -> !application.isAlive());
+            assertThat(application.liveness()).contains("set mp.messaging.outgoing.out.propagate-record-key=false");
         }
     }
 

@@ -1,16 +1,17 @@
 package io.rowlock.connector.outgoing;
 
 import io.rowlock.client.IncomingRecord;
+import io.rowlock.connector.SerializationException;
 import io.rowlock.connector.attribute.ConnectorAttributesOutgoingConfiguration;
 import io.rowlock.connector.compat.UpstreamRecord;
 import io.rowlock.connector.serde.BasicFormat;
+import io.rowlock.connector.support.ApiAccess;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Chooses the key of a record that has none of its own. Used by one thread at a time. */
 final class KeyPropagation {
 
-    private static final System.Logger LOG = System.getLogger(KeyPropagation.class.getName());
     private static final String ATTRIBUTE = "propagate-record-key";
 
     private final String channel;
@@ -19,7 +20,6 @@ final class KeyPropagation {
     private final boolean isExplicit;
     private final boolean hasSerializer;
     private final @Nullable BasicFormat<?> format;
-    private boolean hasWarned;
 
     KeyPropagation(ConnectorAttributesOutgoingConfiguration config, Map<String, String> attributes) {
         channel = config.getChannel();
@@ -56,27 +56,16 @@ final class KeyPropagation {
         if (consumed != null && (bytes == null || format.reads(bytes))) {
             return consumed;
         }
-        return omit("it is no " + format.name());
+        throw unwritable("it is no " + format.name(), null);
     }
 
-    /** Returns no key, where the application has not asked for the upstream one, and the channel's serializer cannot write it. */
-    @Nullable
-    Object omit(String reason) {
-        if (!hasWarned) {
-            hasWarned = true;
-            LOG.log(
-                    System.Logger.Level.WARNING,
-                    "Channel {0} writes records without a key, because its key.serializer cannot write the incoming key: {1}."
-                            + " Give each record a key, or set {2}=false",
-                    channel,
-                    reason,
-                    ATTRIBUTE);
-        }
-        return null;
-    }
-
-    /** Whether a record must fail if its upstream key cannot be written. */
-    boolean isExplicit() {
-        return isExplicit;
+    /** Returns the failure of a record whose upstream key the channel's serializer cannot write. Without a key, it would lose its order. */
+    SerializationException unwritable(String reason, @Nullable Throwable cause) {
+        return ApiAccess.get()
+                .serializationException(
+                        "The key.serializer of channel " + channel + " cannot write the incoming key: " + reason
+                                + ". Give each record a key. To write records without one, set mp.messaging.outgoing."
+                                + channel + "." + ATTRIBUTE + "=false",
+                        cause);
     }
 }

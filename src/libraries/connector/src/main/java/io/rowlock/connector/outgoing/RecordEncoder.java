@@ -205,11 +205,7 @@ final class RecordEncoder {
                     recordKey instanceof IncomingRecord unread ? unread.key() : keys.encode(target, headers, recordKey);
         } catch (RuntimeException e) {
             boolean isOtherType = e instanceof ClassCastException || e.getCause() instanceof ClassCastException;
-            if (!isOtherType || !isDerived || propagation.isExplicit() || source == null) {
-                throw e;
-            }
-            recordKey = propagation.omit(e.toString());
-            keyBytes = null;
+            throw isOtherType && isDerived && source != null ? propagation.unwritable(e.toString(), e) : e;
         }
         Object recordValue = payload instanceof Record<?, ?> pair ? pair.value() : payload;
         byte[] value = values.encode(target, headers, recordValue);
