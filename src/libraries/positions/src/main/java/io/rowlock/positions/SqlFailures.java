@@ -87,12 +87,13 @@ public final class SqlFailures {
         return related(failure).anyMatch(each -> hasState(each, "40001|40P01"));
     }
 
-    /** Whether a method has failed for the state of its database or server, so that no failure strategy may give its record up. */
+    /** Whether a method has failed for the state of its database, its server or its schema registry, so that no failure strategy may give its record up. */
     public static boolean isTransient(Throwable failure) {
         return related(failure)
                 .anyMatch(each -> each instanceof SQLTransientConnectionException
                         || (each instanceof SQLException && hasState(each, TRANSIENT))
                         || STOPPED_EJB.contains(each.getClass().getSimpleName())
+                        || RegistryOutages.hasFailedSerde(each)
                         || NO_CONNECTION.matcher(each.toString()).find());
     }
 
@@ -107,7 +108,7 @@ public final class SqlFailures {
     }
 
     /** The causes and the suppressed exceptions. JTA reports a failed commit among the latter. */
-    private static Stream<Throwable> related(Throwable failure) {
+    static Stream<Throwable> related(Throwable failure) {
         List<Throwable> all = new ArrayList<>(List.of(failure));
         for (int i = 0; i < Math.min(all.size(), MAX_CAUSES); i++) {
             Stream.ofNullable(all.get(i).getCause()).forEach(all::add);

@@ -5,7 +5,6 @@ import io.rowlock.client.IncomingRecord;
 import io.rowlock.client.RebalanceListener;
 import io.rowlock.client.TopicPartition;
 import io.rowlock.connector.observability.Blockage;
-import io.rowlock.connector.support.RegistryOutages;
 import io.rowlock.connector.support.Timers;
 import io.rowlock.positions.Positions;
 import io.rowlock.positions.SqlFailures;
@@ -40,8 +39,7 @@ public final class OutageRedelivery implements Redelivery, RebalanceListener {
     @Override
     public boolean takesOver(IncomingRecord record, Throwable reason) {
         Blockage blockage = blockages.get(record.topicPartition());
-        return RegistryOutages.hasFailedSerde(reason)
-                || SqlFailures.isTransient(
+        return SqlFailures.isTransient(
                         reason, blockage == null || blockage.offset() != record.offset() ? 0 : blockage.ownFailures());
     }
 

@@ -3,7 +3,6 @@ package io.rowlock.connector.commit;
 import io.rowlock.client.Consumer;
 import io.rowlock.client.IncomingRecord;
 import io.rowlock.connector.observability.Blockage;
-import io.rowlock.connector.support.RegistryOutages;
 import io.rowlock.positions.SqlFailures;
 import io.smallrye.mutiny.Uni;
 import java.util.List;
@@ -17,7 +16,7 @@ public final class OutageStop implements Redelivery {
     /** A timeout can be the record's own, and would then stop the channel after each start. */
     @Override
     public boolean takesOver(IncomingRecord record, Throwable reason) {
-        return SqlFailures.isTransient(reason) || RegistryOutages.hasFailedSerde(reason);
+        return SqlFailures.isTransient(reason);
     }
 
     @Override

@@ -7,7 +7,6 @@ import io.rowlock.connector.sql.ClaimAttempt;
 import io.rowlock.connector.sql.Database;
 import io.rowlock.connector.sql.RecordGroup;
 import io.rowlock.connector.sql.Rollbacks;
-import io.rowlock.connector.support.RegistryOutages;
 import io.rowlock.positions.Inbox;
 import io.rowlock.positions.InboxRecord;
 import io.rowlock.positions.Original;
@@ -177,7 +176,7 @@ final class InboxClaim implements ClaimAttempt {
             return release(early, SqlFailures.isConflict(early));
         }
         Throwable reason = reason(nacked);
-        if (isStopping || SqlFailures.isTransient(reason) || RegistryOutages.hasFailedSerde(reason)) {
+        if (isStopping || SqlFailures.isTransient(reason)) {
             return release(
                     new SQLTransientException(
                             "The attempt for " + incoming() + " does not count: " + SqlFailures.of(reason), reason),

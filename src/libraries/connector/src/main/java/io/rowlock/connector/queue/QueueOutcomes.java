@@ -10,7 +10,6 @@ import io.rowlock.connector.observability.Blockage;
 import io.rowlock.connector.observability.ChannelMetrics;
 import io.rowlock.connector.serde.RecordDecoder;
 import io.rowlock.connector.support.Failures;
-import io.rowlock.connector.support.RegistryOutages;
 import io.rowlock.positions.JvmExit;
 import io.rowlock.positions.Positions;
 import io.rowlock.positions.SqlFailures;
@@ -83,7 +82,6 @@ final class QueueOutcomes {
             // A lasting outage can be that of one record's database, for which the rest of its batch must not wait.
             boolean splitsAnyway = isShared && before != null && before.isLasting();
             if (isStopping()
-                    || RegistryOutages.hasFailedSerde(reason)
                     || (!splitsAnyway && SqlFailures.isTransient(reason, earlierAttempts))) {
                 waitForOutage(take(batch, reason), before, reason);
             } else if (isShared) {

@@ -2,9 +2,9 @@ package io.rowlock.connector.serde;
 
 import io.rowlock.connector.SerializationException;
 import io.rowlock.connector.support.ApiAccess;
-import io.rowlock.connector.support.RegistryOutages;
 import io.rowlock.ports.WorkerPool;
 import io.rowlock.positions.Positions;
+import io.rowlock.positions.RegistryOutages;
 import io.smallrye.mutiny.Uni;
 import java.time.Duration;
 import java.util.List;

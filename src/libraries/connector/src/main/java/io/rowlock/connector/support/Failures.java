@@ -18,11 +18,9 @@ public final class Failures {
 
     /** Returns the first {@link Error} among the causes. */
     public static Optional<Throwable> errorOf(Throwable failure) {
-        return causes(failure).filter(Error.class::isInstance).findFirst();
-    }
-
-    /** Returns the failure and its causes. */
-    static Stream<Throwable> causes(Throwable failure) {
-        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause).limit(CAUSES_MAX);
+        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+                .limit(CAUSES_MAX)
+                .filter(Error.class::isInstance)
+                .findFirst();
     }
 }

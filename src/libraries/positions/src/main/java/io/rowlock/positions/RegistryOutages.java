@@ -1,6 +1,5 @@
-package io.rowlock.connector.support;
+package io.rowlock.positions;
 
-import io.rowlock.connector.SerializationException;
 import java.lang.reflect.Method;
 import java.util.Arrays;
 import java.util.Objects;
@@ -29,12 +28,12 @@ public final class RegistryOutages {
 
     /** Tests the exception of a serializer or a deserializer. */
     public static boolean isOutage(Throwable failure) {
-        return Failures.causes(failure).anyMatch(each -> isUnreachable(each) || isUnavailable(each));
+        return SqlFailures.related(failure).anyMatch(each -> isUnreachable(each) || isUnavailable(each));
     }
 
-    /** Tests the reason of a nack, which can be the failure to serialize the message's result. */
-    public static boolean hasFailedSerde(Throwable reason) {
-        return Failures.causes(reason).anyMatch(each -> each instanceof SerializationException && isOutage(each));
+    /** Tests any exception. The connector, Kafka and Spring each wrap a serde's failure in a class of their own. */
+    static boolean hasFailedSerde(Throwable failure) {
+        return failure.getClass().getSimpleName().matches("(Des|S)erializationException") && isOutage(failure);
     }
 
     private static boolean isUnreachable(Throwable failure) {
