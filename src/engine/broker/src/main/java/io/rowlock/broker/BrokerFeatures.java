@@ -1,6 +1,7 @@
 package io.rowlock.broker;
 
 import io.rowlock.broker.admin.ClusterAssembly;
+import io.rowlock.broker.admin.configs.NodeDefaultsAssembly;
 import io.rowlock.broker.admin.configs.NodeDescription;
 import io.rowlock.broker.alert.AlertSink;
 import io.rowlock.broker.assembly.BrokerContext;
@@ -105,6 +106,7 @@ final class BrokerFeatures {
                 new RecordAssembly(node, transactions.transactions(), consumers, inputs.fetchSessionBytesMax()),
                 topics,
                 new ClusterAssembly(node, inputs.description(), consumers),
+                new NodeDefaultsAssembly(node),
                 doctor,
                 groups,
                 transactions,

@@ -3,6 +3,7 @@ package io.rowlock.node.backup;
 import io.agroal.api.AgroalDataSource;
 import io.rowlock.broker.backup.spi.BackupSection;
 import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.cluster.image.NodeDefaults;
 import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.cluster.undo.SavedOffset;
 import io.rowlock.broker.config.BrokerSettings;
@@ -66,7 +67,10 @@ public class NodeSections {
 
     static List<BackupSection> of(BrokerSettings settings, Reader offsets, Reader schemas) {
         return List.of(
-                new Section(SettingsSection.NAME, false, image -> SettingsSection.encode(StartupSettings.of(settings))),
+                new Section(
+                        SettingsSection.NAME,
+                        false,
+                        image -> SettingsSection.encode(StartupSettings.of(NodeDefaults.applyTo(settings, -1, image)))),
                 new Section(OffsetsSection.NAME, true, offsets),
                 new Section(MetadataSection.NAME, false, MetadataSection::encode),
                 new Section(SCHEMAS, false, schemas));

@@ -22,7 +22,7 @@ public record CoordinatorSettings(
         ClassicGroupSettings groups,
         Supplier<GroupDefaults> defaults,
         Duration commitTimeout,
-        OffsetRetention offsetsRetention,
+        Supplier<OffsetRetention> offsetsRetention,
         Duration retentionCheckInterval,
         long memoryBytes) {
 
@@ -39,7 +39,7 @@ public record CoordinatorSettings(
                         values.sizeMax()),
                 () -> settings.get().groupDefaults(),
                 Duration.ofMillis(values.commitTimeoutMs()),
-                values.offsetsRetention(),
+                () -> settings.get().groups().offsetsRetention(),
                 Duration.ofMillis(values.retentionCheckIntervalMs()),
                 Runtime.getRuntime().maxMemory() / HEAP_DIVISOR);
     }

@@ -68,10 +68,11 @@ final class OffsetExpiryTask {
         running = slot != null;
         if (slot != null) {
             long before = queue.accepted();
-            queue.add(new OffsetExpiryOperation(slot, settings.offsetsRetention(), gone -> {
-                gone.forEach(groupId -> groups.markDeleted(groupId, before));
-                expireNextSlot();
-            }));
+            queue.add(new OffsetExpiryOperation(
+                    slot, settings.offsetsRetention().get(), gone -> {
+                        gone.forEach(groupId -> groups.markDeleted(groupId, before));
+                        expireNextSlot();
+                    }));
         }
     }
 }

@@ -80,7 +80,7 @@ final class CoordinatorFixture {
             new ClassicGroupSettings(Duration.ZERO, Duration.ofSeconds(6), Duration.ofMinutes(30), Integer.MAX_VALUE),
             BrokerSettings.DEFAULTS::groupDefaults,
             COMMIT_TIMEOUT,
-            OffsetRetention.of(RETENTION),
+            () -> OffsetRetention.of(RETENTION),
             EXPIRY_INTERVAL,
             Long.MAX_VALUE);
 

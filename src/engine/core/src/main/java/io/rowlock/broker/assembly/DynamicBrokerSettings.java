@@ -2,13 +2,14 @@ package io.rowlock.broker.assembly;
 
 import io.rowlock.broker.cluster.image.MetadataDelta;
 import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.cluster.image.NodeDefaults;
 import io.rowlock.broker.config.BrokerOverrides;
 import io.rowlock.broker.config.BrokerSettings;
 import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * The effective broker settings: the static ones, overridden by the dynamic ones in the metadata. Any thread may read
+ * The effective broker settings: the static ones with the {@link NodeDefaults}, overridden by the dynamic ones. Any thread may read
  * them. Calls of {@link #apply} must not overlap.
  */
 public final class DynamicBrokerSettings implements Supplier<BrokerSettings> {
@@ -40,22 +41,28 @@ public final class DynamicBrokerSettings implements Supplier<BrokerSettings> {
     }
 
     public void apply(MetadataImage previous, MetadataImage next, MetadataDelta delta) {
-        BrokerOverrides overrides = delta.brokerOverrides();
-        if (overrides == null || next.brokerOverrides().equals(previous.brokerOverrides())) {
+        BrokerOverrides overrides = next.brokerOverrides();
+        boolean overridden = delta.brokerOverrides() != null && !overrides.equals(previous.brokerOverrides());
+        if (!overridden && !NodeDefaults.differ(previous, next)) {
             return;
         }
         BrokerSettings before = current;
-        BrokerSettings now = staticSettings.withUsable(
-                overrides,
-                self,
-                unusable -> LOG.log(
-                        System.Logger.Level.ERROR, "Ignoring a dynamic broker setting: {0}", unusable.getMessage()));
+        BrokerSettings now = NodeDefaults.applyTo(staticSettings, self, next)
+                .withUsable(
+                        overrides,
+                        self,
+                        unusable -> LOG.log(
+                                System.Logger.Level.ERROR,
+                                "Ignoring a dynamic broker setting: {0}",
+                                unusable.getMessage()));
         current = now;
-        LOG.log(
-                System.Logger.Level.INFO,
-                "Dynamic broker settings: {0} for all nodes, {1} for this node",
-                overrides.allNodes(),
-                overrides.ofNode(self));
+        if (overridden) {
+            LOG.log(
+                    System.Logger.Level.INFO,
+                    "Dynamic broker settings: {0} for all nodes, {1} for this node",
+                    overrides.allNodes(),
+                    overrides.ofNode(self));
+        }
         List<String> known = before.ineffective();
         now.ineffective().stream()
                 .filter(warning -> !known.contains(warning))

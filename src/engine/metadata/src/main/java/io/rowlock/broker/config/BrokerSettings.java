@@ -113,6 +113,16 @@ public final class BrokerSettings {
         }
     }
 
+    /** Returns these static settings with further values, which are in canonical form. */
+    public BrokerSettings withStatic(Map<String, String> added) {
+        if (added.isEmpty()) {
+            return this;
+        }
+        Map<String, String> values = new TreeMap<>(layers.valuesOf(SettingSource.STATIC_BROKER_CONFIG));
+        values.putAll(added);
+        return new BrokerSettings(new SettingLayers(values, Map.of(), Map.of()));
+    }
+
     public String sslPrincipalMappingRules() {
         return layers.value(BrokerConfigs.SSL_PRINCIPAL_MAPPING_RULES);
     }

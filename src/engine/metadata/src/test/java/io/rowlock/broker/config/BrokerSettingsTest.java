@@ -182,4 +182,32 @@ class BrokerSettingsTest {
                     assertThat(value.source()).isEqualTo(SettingSource.DEFAULT_CONFIG);
                 });
     }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            num.partitions=1 | log.retention.hours=8760 | {log.retention.ms=31536000000}
+            log.retention.hours=1 | log.retention.ms=-1 | {log.retention.ms=-1}
+            log.retention.ms=-1 | log.retention.hours=1 | {}
+            num.partitions=1 | log.retention.hours=1 | {}
+            log.retention.hours=1 | num.partitions=1 | {}
+            log.retention.bytes=5 | log.retention.bytes=7 | {log.retention.bytes=7}
+            num.partitions=1 | log.cleanup.policy=compact | {log.cleanup.policy=}
+            log.cleanup.policy=compact,delete | log.cleanup.policy=compact | {log.cleanup.policy=compact}
+            num.partitions=1 | log.cleaner.delete.retention.ms=99999999 | {log.cleaner.delete.retention.ms=99999999}
+            num.partitions=1 | offsets.retention.minutes=999999 | {offsets.retention.minutes=999999}
+            """)
+    void aNodeTakesOverTheExplicitValuesThatRetainMore(String own, String other, String expected) {
+        List<Map<String, String>> others = List.of(RetentionDefaults.setIn(withLine(other)));
+
+        Map<String, String> safer = RetentionDefaults.saferThan(withLine(own), others);
+
+        assertThat(safer).hasToString(expected);
+        assertThat(RetentionDefaults.saferThan(withLine(own).withStatic(safer), others))
+                .isEmpty();
+    }
+
+    private static BrokerSettings withLine(String line) {
+        String[] parts = line.split("=", 2);
+        return BrokerSettings.of(Map.of(parts[0], parts[1]));
+    }
 }

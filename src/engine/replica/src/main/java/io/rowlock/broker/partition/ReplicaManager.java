@@ -2,6 +2,7 @@ package io.rowlock.broker.partition;
 
 import io.rowlock.broker.cluster.image.MetadataDelta;
 import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.cluster.image.NodeDefaults;
 import io.rowlock.broker.cluster.image.NodeInfo;
 import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.image.PartitionInfo;
@@ -134,17 +135,18 @@ public final class ReplicaManager {
         delta.deletedTopics().forEach(topicId -> changes.addAll(retire(topicId, true)));
         NodeInfo self = next.node(environment.nodeId());
         long brokerEpoch = self == null ? UNREGISTERED : self.brokerEpoch();
-        if (delta.brokerOverrides() == null) {
+        boolean sameDefaults = delta.brokerOverrides() == null && !NodeDefaults.differ(previous, next);
+        if (sameDefaults) {
             delta.partitions()
                     .forEach((id, changed) -> changes.addAll(assignIfConfigValid(
                             previous.topic(id), Objects.requireNonNull(next.topic(id)), changed, brokerEpoch, false)));
         }
-        Collection<TopicInfo> touched = delta.brokerOverrides() == null ? delta.topics() : next.topics();
+        Collection<TopicInfo> touched = sameDefaults ? delta.topics() : next.topics();
         // A complete image may come from a store that was restored to before a replica moved here. Deleting that
         // replica could
         // destroy the last copy of its records, so replicas that the image does not assign here keep their files.
         knownFirst(touched, previous).forEach(topic -> {
-            TopicInfo before = delta.brokerOverrides() == null ? previous.topic(topic.id()) : null;
+            TopicInfo before = sameDefaults ? previous.topic(topic.id()) : null;
             changes.addAll(assignIfConfigValid(before, topic, topic.partitions(), brokerEpoch, delta.complete()));
         });
         if ((previous == MetadataImage.EMPTY || delta.complete()) && mayHaveObsoleteDirectories(next)) {

@@ -10,6 +10,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.rowlock.broker.admin.configs.ResourceTypes;
+import io.rowlock.broker.cluster.image.NodeDefaults;
 import io.rowlock.broker.cluster.store.NewTopic;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.DescribeConsumersRequest;
@@ -335,6 +336,31 @@ class ConsumerScenariosTest {
         commit("billing", 1);
         site.advance(30);
 
+        assertThat(site.start(TOPIC)).isOne();
+        assertThat(problems()).isEmpty();
+    }
+
+    @Test
+    void aNodeDeletesNothingThatTheDefaultOfAnotherRetains() {
+        inheritAShortRetention();
+        Wait.result(site.store().updateEntries(entries -> {
+            NodeDefaults.store(entries, 2, Map.of("log.retention.ms", "-1"));
+            return true;
+        }));
+        start(Map.of());
+        site.write(TOPIC, "a");
+        site.advance(30);
+
+        assertThat(site.start(TOPIC)).isZero();
+        assertThat(NodeDefaults.of(1, site.image())).containsEntry("log.retention.ms", "10000");
+        assertThat(problems()).singleElement(STRING).contains("conflicting-settings", "log.retention.ms=-1");
+        site.create("protected", Map.of());
+        site.advance(1);
+        assertThat(site.alter("protected", "deletion.protection", "true")).isEqualTo(ErrorCode.NONE);
+        assertThat(site.topic("protected").configs()).containsEntry("retention.ms", "-1");
+
+        Wait.result(site.store().unregister(2));
+        site.advance(10);
         assertThat(site.start(TOPIC)).isOne();
         assertThat(problems()).isEmpty();
     }

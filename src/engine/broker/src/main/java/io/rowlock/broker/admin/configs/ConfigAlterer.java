@@ -4,6 +4,7 @@ import io.rowlock.broker.admin.configs.ConfigAlteration.Outcome;
 import io.rowlock.broker.api.LogLevels;
 import io.rowlock.broker.cluster.image.EntryEditor;
 import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.cluster.image.NodeDefaults;
 import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.cluster.image.TopicNames;
 import io.rowlock.broker.cluster.store.AlterConfigsResult;
@@ -48,7 +49,7 @@ public final class ConfigAlterer {
     private final MetadataStore store;
     private final Supplier<MetadataImage> image;
     private final LongFunction<CompletionStage<Void>> awaitServed;
-    private final ConfigEdits edits;
+    private final BrokerSettings staticSettings;
     private final LogLevelAlterer logLevels;
     private final int self;
 
@@ -67,7 +68,7 @@ public final class ConfigAlterer {
         this.store = store;
         this.image = image;
         this.awaitServed = awaitServed;
-        this.edits = new ConfigEdits(staticSettings, self);
+        this.staticSettings = staticSettings;
         this.logLevels = new LogLevelAlterer(self, logLevels);
         this.self = self;
     }
@@ -109,7 +110,7 @@ public final class ConfigAlterer {
         all = fill(
                 all,
                 groups,
-                () -> changeEntries(entries -> GroupConfigEdits.apply(entries, edits, ofGroups, validateOnly)),
+                () -> changeEntries(entries -> GroupConfigEdits.apply(entries, edits(), ofGroups, validateOnly)),
                 scheduler);
         return fill(
                 all,
@@ -163,7 +164,7 @@ public final class ConfigAlterer {
                 }
                 stored.add(new StoredChange(
                         index,
-                        new ConfigChange(new ConfigResource.Topic(alteration.name()), edits.ofTopic(alteration))));
+                        new ConfigChange(new ConfigResource.Topic(alteration.name()), edits().ofTopic(alteration))));
             }
             case ResourceTypes.BROKER -> {
                 Outcome rejection = checkNode(alteration.name());
@@ -172,7 +173,7 @@ public final class ConfigAlterer {
                 }
                 ConfigResource resource =
                         alteration.name().isEmpty() ? new ConfigResource.AllNodes() : new ConfigResource.Node(self);
-                stored.add(new StoredChange(index, new ConfigChange(resource, edits.ofBroker(resource, alteration))));
+                stored.add(new StoredChange(index, new ConfigChange(resource, edits().ofBroker(resource, alteration))));
             }
             case ResourceTypes.GROUP -> {
                 Outcome rejection = GroupConfigEdits.checkName(alteration.name());
@@ -287,5 +288,9 @@ public final class ConfigAlterer {
         }
         LOG.log(System.Logger.Level.ERROR, "A config change failed", cause);
         return new Outcome(ErrorCode.UNKNOWN_SERVER_ERROR, "The change failed. See the broker's log for the cause.");
+    }
+
+    private ConfigEdits edits() {
+        return new ConfigEdits(NodeDefaults.applyTo(staticSettings, self, image.get()), self);
     }
 }

@@ -3,6 +3,7 @@ package io.rowlock.broker.admin.configs;
 import io.rowlock.broker.api.ApiHandler;
 import io.rowlock.broker.api.RequestContext;
 import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.cluster.image.NodeDefaults;
 import io.rowlock.broker.cluster.image.PartitionInfo;
 import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.cluster.link.LinkedTopic;
@@ -78,7 +79,7 @@ public record PreviewConfigsHandler(
 
     private CompletionStage<PreviewConfigsResponse> ofTopic(
             TopicInfo topic, ConfigAlteration alteration, MetadataImage now) {
-        Decision decision = new ConfigEdits(staticSettings, self)
+        Decision decision = new ConfigEdits(withNodeDefaults(), self)
                 .ofTopic(alteration)
                 .decide(topic.configs(), now.brokerOverrides());
         if (decision instanceof Decision.Reject rejection) {
@@ -93,7 +94,7 @@ public record PreviewConfigsHandler(
         boolean allNodes = alteration.name().isEmpty();
         ConfigResource resource = allNodes ? new ConfigResource.AllNodes() : new ConfigResource.Node(self);
         BrokerOverrides overrides = now.brokerOverrides();
-        Decision decision = new ConfigEdits(staticSettings, self)
+        Decision decision = new ConfigEdits(withNodeDefaults(), self)
                 .ofBroker(resource, alteration)
                 .decide(ConfigResource.brokerConfigs(resource, overrides), overrides);
         if (decision instanceof Decision.Reject rejection) {
@@ -109,7 +110,11 @@ public record PreviewConfigsHandler(
     }
 
     private BrokerSettings with(BrokerOverrides overrides) {
-        return staticSettings.withUsable(overrides, self, unusable -> {});
+        return withNodeDefaults().withUsable(overrides, self, unusable -> {});
+    }
+
+    private BrokerSettings withNodeDefaults() {
+        return NodeDefaults.applyTo(staticSettings, self, image.get());
     }
 
     private CompletionStage<PreviewConfigsResponse> count(

@@ -3,6 +3,7 @@ package io.rowlock.broker.cluster.rules;
 import io.rowlock.broker.cluster.demotion.Demotion;
 import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.feature.FeatureRules;
+import io.rowlock.broker.cluster.image.NodeDefaults;
 import io.rowlock.broker.cluster.image.NodeInfo;
 import io.rowlock.broker.cluster.image.NodeState;
 import io.rowlock.broker.cluster.image.PartitionId;
@@ -102,7 +103,8 @@ final class RegistrationRules {
         Nodes nodes = tx.read().nodes();
         NodeInfo node = nodes.node(id);
         if (node == null) {
-            // A rebuild keeps the declaration of a node that it does not register.
+            // A rebuild keeps the declarations of a node that it does not register.
+            NodeDefaults.store(tx.entries(), id, Map.of());
             AuthenticatingNodes.declare(tx.entries(), id, false);
             return UnregisterResult.NOT_REGISTERED;
         }
@@ -120,6 +122,7 @@ final class RegistrationRules {
         tx.update(rows, (partition, row) -> row.with(without.apply(row.info())).withoutLastIsrMember(id));
         FeatureRules.onUnregistered(tx.entries(), id);
         Demotion.forget(tx.entries(), id);
+        NodeDefaults.store(tx.entries(), id, Map.of());
         AuthenticatingNodes.declare(tx.entries(), id, false);
         BrokerOverrides configs = tx.read().brokerConfigs();
         BrokerOverrides uncordoned = ReassignmentConfigs.uncordon(configs, id);
