@@ -49,6 +49,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -447,6 +449,37 @@ class ShareFetchTest {
 
         Wait.result(cluster.store.alterConfigs(List.of(new ConfigChange(
                 new ConfigResource.Topic(name), (current, overrides) -> new ConfigChange.Decision.Replace(configs)))));
+        Wait.until("the record is archived", () -> stored().startOffset() == 1);
+    }
+
+    @Test
+    void aDeadLetterWaitsUntilItsCopyFits() throws Exception {
+        String name = "dlq." + topic.name();
+        String enable = "errors.deadletterqueue.group.enable";
+        Wait.result(cluster.store.createTopics(List.of(new NewTopic(
+                new UUID(6, 6),
+                name,
+                false,
+                List.of(List.of(2)),
+                Map.of(enable, "true", "max.message.bytes", "330")))));
+        configure(
+                Map.of("errors.deadletterqueue.topic.name", name, "errors.deadletterqueue.copy.record.enable", "true"));
+        append(1);
+        ShareMember member = member();
+        member.fetch();
+        Matcher needed;
+        try (LoggedWarnings warnings = new LoggedWarnings(DeadLetterWriter.class.getName())) {
+            member.acknowledge(0, 0, REJECT);
+            Wait.until("the write fails", () -> warnings.messages().toString().contains("does not fit"));
+            needed = Pattern.compile("at least (\\d+)")
+                    .matcher(warnings.messages().toString());
+        }
+        assertThat(needed.find()).isTrue();
+        assertThat(stored().startOffset()).isZero();
+
+        Map<String, String> raised = Map.of(enable, "true", "max.message.bytes", needed.group(1));
+        Wait.result(cluster.store.alterConfigs(List.of(new ConfigChange(
+                new ConfigResource.Topic(name), (current, overrides) -> new ConfigChange.Decision.Replace(raised)))));
         Wait.until("the record is archived", () -> stored().startOffset() == 1);
     }
 

@@ -33,7 +33,7 @@ final class DeadLetterBatch {
     private final int maxBytes;
     private long bytes = RecordBatch.HEADER_BYTES;
     private int count;
-    private boolean omitsContent;
+    private long neededBytes;
 
     DeadLetterBatch(String groupId, PartitionKey source, int maxBytes, long nowMillis) {
         this.groupId = groupId;
@@ -89,8 +89,10 @@ final class DeadLetterBatch {
             headers.addAll(0, copied);
         }
         builder.add(nowMillis, fits ? key : null, fits ? value : null, headers);
+        if (!fits && content > 0) {
+            neededBytes = bytes + size + content;
+        }
         bytes += fits ? size + content : size;
-        omitsContent |= !fits && content > 0;
         count++;
         return true;
     }
@@ -109,7 +111,12 @@ final class DeadLetterBatch {
 
     /** Whether the first record was added without its key and value. */
     boolean omitsContent() {
-        return omitsContent;
+        return neededBytes > 0;
+    }
+
+    /** The limit with which that record would have kept them, or 0. */
+    long neededBytes() {
+        return neededBytes;
     }
 
     int count() {

@@ -173,6 +173,11 @@ public final class DeadLetterWriter {
         } catch (IOException e) {
             return failed("the original records cannot be read: " + e);
         }
+        if (batch.omitsContent() && batch.neededBytes() <= DeadLetterTopics.RECORD_BYTES_MAX) {
+            return failed("the copy of the record does not fit. Raise the topic's "
+                    + (settings.log().segmentBytes() < batch.neededBytes() ? "segment.bytes and " : "")
+                    + "max.message.bytes to at least " + batch.neededBytes());
+        }
         // A record often becomes a dead letter because it is malformed. Rejecting its copy would stop the
         // share-partition.
         InternalBatch encoded = InternalBatch.validate(batch.build(), settings.withoutSchemaCheck(), now);
@@ -197,9 +202,8 @@ public final class DeadLetterWriter {
                                 () -> "The dead letter of offset "
                                         + job.letters().get(0).offset() + " of "
                                         + job.source().key()
-                                        + " has no key and value, because they do not fit into topic " + topic.name()
-                                        + ". Raise its max.message.bytes, which applies up to "
-                                        + DeadLetterTopics.RECORD_BYTES_MAX);
+                                        + " has no key and value, because a letter has at most "
+                                        + DeadLetterTopics.RECORD_BYTES_MAX + " bytes");
                     }
                     return CompletableFuture.completedFuture(batch.count());
                 });
