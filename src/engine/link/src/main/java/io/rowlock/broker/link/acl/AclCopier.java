@@ -21,6 +21,7 @@ import io.rowlock.protocol.acl.ResourceType;
 import io.rowlock.protocol.link.LinkSettingNames;
 import io.rowlock.protocol.message.AlterLinkResponse.LinkFinding;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -102,7 +103,6 @@ public final class AclCopier implements MetadataCopier {
                 .map(TopicInfo::name)
                 .filter(scope.topics().negate())
                 .toList();
-        Set<Acl> fromLink = new HashSet<>(new CopiedAcls(scope.link().name()).in(AclSet.in(now)));
         Stream<LinkFinding> wider = copied.stream()
                 .filter(acl -> acl.resourceType() == ResourceType.TOPIC)
                 .flatMap(acl -> others.stream()
@@ -111,15 +111,49 @@ public final class AclCopier implements MetadataCopier {
                         .map(topic -> finding(
                                         "It also applies to topics that the link does not copy, such as " + topic + ".")
                                 .setSubject("ACL " + acl)));
-        Stream<LinkFinding> own = AclSet.in(now).all().stream()
-                .filter(acl -> acl.resourceType() == ResourceType.TOPIC && acl.permission() == Permission.ALLOW)
-                .filter(acl -> !copied.contains(acl)
-                        && !fromLink.contains(acl)
-                        && scope.topicNames().stream().anyMatch(acl::covers))
+        Stream<LinkFinding> own = onlyHere(scope, copied, scope.topicNames())
                 .map(acl -> finding(
                                 "Only this cluster has it, and the link does not remove it. Delete it if the source has revoked it.")
                         .setSubject("ACL " + acl));
         return Stream.concat(wider, own).limit(FINDINGS_MAX).toList();
+    }
+
+    /** The rights on these topics that the source does not give, and that the link will not remove. */
+    private Stream<Acl> onlyHere(Scope scope, Set<Acl> copied, Collection<String> topics) {
+        AclSet stored = AclSet.in(image.get());
+        Set<Acl> fromLink = new HashSet<>(new CopiedAcls(scope.link().name()).in(stored));
+        return stored.all().stream()
+                .filter(acl -> acl.resourceType() == ResourceType.TOPIC && acl.permission() == Permission.ALLOW)
+                .filter(acl -> !copied.contains(acl)
+                        && !fromLink.contains(acl)
+                        && topics.stream().anyMatch(acl::covers));
+    }
+
+    /**
+     * An operator revokes a right while the standby serves a topic. This cluster still has its original of that ACL, which a failback
+     * would make valid again. Nothing tells it from an ACL that was created here later, so the operator decides.
+     */
+    @Override
+    public CompletionStage<List<LinkFinding>> beforePromotion(Scope scope, Predicate<String> promoted) {
+        MetadataImage now = image.get();
+        List<String> returning = now.topics().stream()
+                .filter(topic ->
+                        LinkedTopic.isLinked(topic.configs()) && LinkedTopic.failbackMillis(topic.configs()) >= 0)
+                .map(TopicInfo::name)
+                .filter(promoted.and(scope.topicNames()::contains))
+                .toList();
+        if (returning.isEmpty() || !copiesAcls(scope.link())) {
+            return CompletableFuture.completedFuture(List.of());
+        }
+        return AclReader.read(scope)
+                .thenApply(selection -> selection.stream()
+                        .flatMap(found -> onlyHere(scope, found.copied(), returning))
+                        .limit(FINDINGS_MAX)
+                        .map(acl -> finding(
+                                        "The source lacks it, and may have revoked it. Delete it here, or create it there.")
+                                .setSubject("ACL " + acl)
+                                .setBlocking(true))
+                        .toList());
     }
 
     private LinkFinding finding(String message) {

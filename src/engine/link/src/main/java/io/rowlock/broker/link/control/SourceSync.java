@@ -179,7 +179,9 @@ final class SourceSync {
                         return new GroupSettingsSync(node, client, reading.shareGroups()).run(false);
                     })
                     .thenAccept(findings::addAll)
-                    .thenCompose(done -> Findings.ofHiddenGroups(groups).thenAccept(findings::addAll));
+                    .thenCompose(done -> Findings.ofHiddenGroups(groups))
+                    // After a promotion, a hidden group would start without offsets.
+                    .thenAccept(hidden -> hidden.forEach(each -> findings.add(each.setBlocking(last))));
         }
 
         private CompletionStage<Void> afterTopics(SourceTopics source, boolean synced) {
@@ -261,8 +263,17 @@ final class SourceSync {
             List<MetadataCopier> copiers = node.ports().copiers().stream()
                     .filter(copier -> copier.precedesOffsets() == beforeOffsets)
                     .toList();
-            return Stages.forEach(copiers, copier -> attempt(copier.subject(), () -> copier.copy(scope)))
+            return Stages.forEach(copiers, copier -> attempt(copier.subject(), () -> copy(copier, scope)))
                     .thenApply(results -> !results.contains(false));
+        }
+
+        private CompletionStage<Void> copy(MetadataCopier copier, MetadataCopier.Scope scope) {
+            Predicate<String> topics = promoted;
+            return topics == null
+                    ? copier.copy(scope)
+                    : copier.copy(scope)
+                            .thenCompose(done -> copier.beforePromotion(scope, topics))
+                            .thenAccept(findings::addAll);
         }
 
         private CompletionStage<Void> releaseIfPassed(int polls) {

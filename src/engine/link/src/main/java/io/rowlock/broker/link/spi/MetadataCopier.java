@@ -50,6 +50,11 @@ public interface MetadataCopier {
      */
     CompletionStage<Void> copy(Scope scope);
 
+    /** Finds what must be fixed before a planned promotion of these topics. It follows a {@link #copy}, and fails like one. */
+    default CompletionStage<List<LinkFinding>> beforePromotion(Scope scope, Predicate<String> promoted) {
+        return CompletableFuture.completedFuture(List.of());
+    }
+
     /** Prepares this cluster for the loss of what the source had last. It may be repeated. */
     default CompletionStage<Void> beforeFailover(LinkDefinition link) {
         return CompletableFuture.completedFuture(null);

@@ -182,6 +182,30 @@ class AclCopierTest {
     }
 
     @Test
+    void aRightThatOnlyThisClusterGivesHoldsBackAFailback() {
+        UUID id = new UUID(1, 1);
+        LinkedTopic copying = LinkedTopic.copying(link.name(), id, id);
+        update(entries -> AclRules.create(entries, List.of(READ)));
+        localTopics.add(new TopicInfo(id, "orders", false, List.of(), copying.addTo(Map.of())));
+        assertThat(beforePromotion("orders")).as("a first promotion").isEmpty();
+
+        localTopics.set(0, new TopicInfo(id, "orders", false, List.of(), copying.addForFailback(Map.of(), 1)));
+        assertThat(beforePromotion("other")).isEmpty();
+        assertThat(beforePromotion("orders"))
+                .allMatch(LinkFinding::blocking)
+                .extracting(LinkFinding::subject)
+                .containsExactly("ACL " + READ);
+
+        sourceHas(READ);
+        assertThat(beforePromotion("orders")).isEmpty();
+    }
+
+    private List<LinkFinding> beforePromotion(String topic) {
+        copy(link);
+        return Wait.result(copier.beforePromotion(scope(link), topic::equals));
+    }
+
+    @Test
     void aNewAllowThatCoversAPromotedTopicBringsItsExceptions() {
         UUID id = new UUID(1, 1);
         LinkedTopic promoted = LinkedTopic.copying(link.name(), id, id).with(LinkedTopic.State.PROMOTED);

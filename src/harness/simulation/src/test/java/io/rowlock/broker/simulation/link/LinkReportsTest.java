@@ -8,6 +8,8 @@ import io.rowlock.broker.coordinator.store.group.OffsetCommit;
 import io.rowlock.broker.coordinator.store.group.OffsetKey;
 import io.rowlock.protocol.ApiKey;
 import io.rowlock.protocol.link.LinkOperation;
+import io.rowlock.protocol.link.LinkSettingNames;
+import io.rowlock.protocol.message.AlterLinkRequest.LinkSetting;
 import io.rowlock.protocol.message.AlterLinkResponse.LinkFinding;
 import io.rowlock.protocol.message.DeleteGroupsRequest;
 import io.rowlock.protocol.message.DescribeProblemsRequest;
@@ -46,6 +48,23 @@ class LinkReportsTest extends LinkScenario {
         update(entries -> Loss.acknowledge(entries, entries.get(Loss.STORED).keySet()));
         advance(1);
         assertThat(problems()).isEmpty();
+    }
+
+    @Test
+    void aPromotionWaitsWhileTheSourceMayHideGroups() {
+        source.deniesDescribe = true;
+        startWithOffset(5);
+
+        assertThat(alter(LinkOperation.PROMOTE).waitingFor())
+                .singleElement()
+                .asString()
+                .contains("Name each group");
+
+        alter(
+                LinkOperation.UPDATE,
+                new LinkSetting().setName(LinkSettingNames.GROUPS).setValue(SimSource.GROUP));
+        advance(5);
+        assertThat(alter(LinkOperation.PROMOTE).waitingFor()).isEmpty();
     }
 
     @Test

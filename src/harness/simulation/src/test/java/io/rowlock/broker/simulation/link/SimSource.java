@@ -48,6 +48,9 @@ final class SimSource {
     /** Whether it is Kafka 2.4. Set it before {@link #link}. */
     boolean isOld;
 
+    /** Whether the link's user lacks Describe on the cluster, so that groups may be hidden from it. */
+    boolean deniesDescribe;
+
     int metadataVersionMax = 12;
 
     private final SimCluster cluster;

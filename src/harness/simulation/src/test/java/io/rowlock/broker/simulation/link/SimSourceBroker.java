@@ -134,8 +134,8 @@ final class SimSourceBroker {
             return epochEnds(epochs);
         } else if (request instanceof DescribeConfigsRequest configs) {
             return configs(configs);
-        } else if (request instanceof MetadataRequest) {
-            return metadata();
+        } else if (request instanceof MetadataRequest query) {
+            return metadata(query.includeClusterAuthorizedOperations());
         } else if (request instanceof ListGroupsRequest) {
             return isCutOff()
                     ? new ListGroupsResponse()
@@ -169,7 +169,7 @@ final class SimSourceBroker {
                         .toList());
     }
 
-    private MetadataResponse metadata() {
+    private MetadataResponse metadata(boolean reportsRights) {
         List<MetadataResponseTopic> topics = new ArrayList<>();
         views().forEach((name, logs) -> topics.add(new MetadataResponseTopic()
                 .setName(name)
@@ -183,6 +183,7 @@ final class SimSourceBroker {
                         .toList())));
         return new MetadataResponse()
                 .setClusterId(SimSource.CLUSTER_ID)
+                .setClusterAuthorizedOperations(source.deniesDescribe && reportsRights ? 0 : Integer.MIN_VALUE)
                 .setTopics(topics)
                 .setBrokers(source.brokers.stream()
                         .filter(broker -> isCutOff() || !broker.isCutOff())
