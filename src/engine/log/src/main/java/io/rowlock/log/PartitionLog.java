@@ -10,6 +10,7 @@ import io.rowlock.log.recovery.LogRecovery;
 import io.rowlock.log.recovery.TransactionIndexRecovery;
 import io.rowlock.log.retention.ArrivalFiles;
 import io.rowlock.log.retention.ArrivalTimes;
+import io.rowlock.log.retention.LateRecords;
 import io.rowlock.log.segment.Segment;
 import io.rowlock.ports.Disk;
 import io.rowlock.ports.DiskFullException;
@@ -128,6 +129,16 @@ public final class PartitionLog {
             log.sync.metadataUnsynced();
         }
         return log;
+    }
+
+    /** Stores when the late segments of earlier releases arrived. Call it before the log is used. Blocks on the disk. */
+    public void adoptFileTimes(long arrivalsSinceMillis) throws IOException {
+        ArrivalTimes times = LateRecords.withFileTimes(view(), appender.config().retention(), arrivalsSinceMillis);
+        if (!times.equals(contents.arrivals())) {
+            contents.setArrivals(times);
+            contents.publish(view().closedSegments());
+            sync.arrivalsChanged();
+        }
     }
 
     /** The log's content after the last write. Thread-safe. */

@@ -295,8 +295,20 @@ public final class LogDirectory implements AutoCloseable {
             disk.deleteIfExists(e.file());
             log = PartitionLog.open(environment, directory, topicId, config, producerConfig, context);
         }
+        if (config.retention().deleteEnabled()) {
+            adoptFileTimes(partition, log);
+        }
         registry.afterOpen(partition, topicId, log);
         return log;
+    }
+
+    /** A damaged segment must not keep the others offline. Retention still reads the files' times, and the next start tries again. */
+    private void adoptFileTimes(TopicPartition partition, PartitionLog log) {
+        try {
+            log.adoptFileTimes(arrivalsSinceMillis);
+        } catch (IOException e) {
+            LOG.log(System.Logger.Level.WARNING, "Cannot read when the segments of {0} arrived: {1}", partition, e);
+        }
     }
 
     /**

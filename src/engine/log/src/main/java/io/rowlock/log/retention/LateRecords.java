@@ -1,6 +1,8 @@
 package io.rowlock.log.retention;
 
+import io.rowlock.log.LogView;
 import io.rowlock.protocol.record.RecordBatch;
+import java.io.IOException;
 
 /**
  * Decides which appends of a leader need an entry in the {@link ArrivalTimes}.
@@ -30,7 +32,7 @@ public final class LateRecords {
             // must not lower correct entries, so the producer's timestamp has to agree.
             return before.cappedAt(nowMillis + MILLIS_MIN);
         }
-        long share = retention.millis() == RetentionConfig.UNLIMITED ? Long.MAX_VALUE : retention.millis() / 100;
+        long share = shareOf(retention);
         // Compaction or a trim may leave only the first record.
         long timestamp = Math.min(batch.baseTimestamp(), batch.maxTimestamp());
         if (nowMillis <= before.latest()
@@ -40,6 +42,32 @@ public final class LateRecords {
         }
         long elapsed = before.isEmpty() ? 0 : nowMillis - before.earliest();
         return before.plus(offset, nowMillis + bounded(Math.min(share, elapsed / 4), MARGIN_MILLIS_MAX));
+    }
+
+    /**
+     * Returns the log's times with those of the late segments that release 1.2.0 or an earlier one has written. Only their files' last
+     * writes show when they arrived, and a move, a rewrite or the bucket would lose that. Blocks on the disk.
+     *
+     * @param arrivalsSinceMillis see {@link ArrivalMarker}. A segment without timestamps counts from then, as in {@link ExpiryCheck}
+     */
+    public static ArrivalTimes withFileTimes(LogView view, RetentionConfig retention, long arrivalsSinceMillis)
+            throws IOException {
+        long tolerance = bounded(shareOf(retention), TOLERANCE_MILLIS_MAX);
+        ArrivalTimes found = ArrivalTimes.NONE;
+        for (int i = 0; i < view.segmentCount(); i++) {
+            long lastWrite = view.segmentFile(i).lastModifiedMillis();
+            if (lastWrite > 0 && lastWrite < arrivalsSinceMillis && view.segmentSizeInBytes(i) > 0) {
+                long ageStart = view.ageStartMillis(i);
+                if (ageStart < lastWrite - tolerance) {
+                    found = found.plus(view.segmentBaseOffset(i), ageStart < 0 ? arrivalsSinceMillis : lastWrite);
+                }
+            }
+        }
+        return found.isEmpty() ? view.arrivals() : view.arrivals().max(found);
+    }
+
+    private static long shareOf(RetentionConfig retention) {
+        return retention.millis() == RetentionConfig.UNLIMITED ? Long.MAX_VALUE : retention.millis() / 100;
     }
 
     private static long bounded(long millis, long max) {

@@ -9,8 +9,10 @@ import io.rowlock.log.LogEnvironment;
 import io.rowlock.log.LogOpenContext;
 import io.rowlock.log.PartitionLog;
 import io.rowlock.log.SyncRequest;
+import io.rowlock.log.TopicPartition;
 import io.rowlock.log.compaction.CleanableLog;
 import io.rowlock.log.compaction.CompactionConfig;
+import io.rowlock.log.directory.LogDirectory;
 import io.rowlock.log.file.LogFiles;
 import io.rowlock.log.producer.ProducerStateConfig;
 import io.rowlock.protocol.record.CompressionType;
@@ -23,11 +25,13 @@ import io.rowlock.testkit.SimRandom;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Retention, rolling and compaction of records that arrive with old timestamps, at the default settings. */
@@ -35,6 +39,7 @@ class ArrivalTest {
 
     private static final Path ROOT = Path.of("/data");
     private static final Path DIRECTORY = ROOT.resolve("t-0");
+    private static final TopicPartition PARTITION = new TopicPartition("t", 0);
     private static final Duration DAY = Duration.ofDays(1);
     private static final long OLD = SimClock.START_MILLIS - Duration.ofDays(30).toMillis();
 
@@ -105,7 +110,7 @@ class ArrivalTest {
         append(OLD);
         log.close(true);
         clock.advance(Duration.ofDays(3));
-        log = open(copy());
+        log = open(copy(DIRECTORY));
         assertExpiresAfter(Duration.ofDays(4));
     }
 
@@ -136,9 +141,33 @@ class ArrivalTest {
         ArrivalMarker.arrivalsSince(disk, ROOT, clock.wallMillis());
         clock.advance(DAY);
         if (copied) {
-            log = open(copy());
+            log = open(copy(DIRECTORY));
         }
         assertExpiresAfter(Duration.ofDays(copied ? 3 : 4));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1000, 4", "-1, 6"})
+    void aBackfillOfAnEarlierReleaseKeepsItsArrivalInACopy(long timestamp, int daysLeft) throws IOException {
+        Path root = Path.of("/upgraded");
+        try (LogDirectory earlier = openDirectory(root)) {
+            log = openIn(earlier);
+            log.stage(batch(timestamp), 0, AppendOrigin.CLIENT);
+            log.write();
+            log.close(true);
+            earlier.registry().writeCheckpoints(Map.of(PARTITION, LogDirectory.Checkpoint.of(log, 1)));
+            earlier.markCleanShutdown(1);
+        }
+        disk.deleteIfExists(root.resolve("arrivals-since"));
+        clock.advance(Duration.ofDays(2));
+        try (LogDirectory upgraded = openDirectory(root)) {
+            openIn(upgraded).close(true);
+        }
+        clock.advance(DAY);
+
+        log = open(copy(root.resolve("t-0")));
+
+        assertExpiresAfter(Duration.ofDays(daysLeft));
     }
 
     @Test
@@ -229,13 +258,21 @@ class ArrivalTest {
                 .firstRetainedOffset(RetentionConfig.DEFAULT, log.view().logEndOffset(), clock.wallMillis(), expiry);
     }
 
-    private Path copy() throws IOException {
+    private Path copy(Path original) throws IOException {
         Path copy = ROOT.resolve("t-1");
         disk.createDirectories(copy);
-        for (String name : disk.list(DIRECTORY)) {
-            disk.replace(copy.resolve(name), disk.readAll(DIRECTORY.resolve(name)));
+        for (String name : disk.list(original)) {
+            disk.replace(copy.resolve(name), disk.readAll(original.resolve(name)));
         }
         return copy;
+    }
+
+    private LogDirectory openDirectory(Path root) throws IOException {
+        return LogDirectory.open(new LogEnvironment(disk, clock, new SimRandom(3)), root);
+    }
+
+    private static PartitionLog openIn(LogDirectory directory) throws IOException {
+        return directory.openLog(PARTITION, new UUID(7, 8), LogConfig.DEFAULT, ProducerStateConfig.DEFAULT);
     }
 
     private PartitionLog open(Path directory) throws IOException {
