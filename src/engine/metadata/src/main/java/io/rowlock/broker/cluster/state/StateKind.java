@@ -255,7 +255,7 @@ public enum StateKind {
             reset("Those of the backup. The report warns that revoked rights return.", RESTORE),
             kept("Except those that `link check` lists, such as rights on the cluster.", PROMOTION, FAILOVER),
             reset(
-                    "New ones are copied, but revocations are not. `link check` lists the topic ACLs that only this cluster has.",
+                    "New ones are copied, but revocations are not. The promotion waits while only this cluster allows access to its topics.",
                     FAILBACK)),
     USERS(
             "users, quotas, tokens and client metrics",
@@ -413,6 +413,8 @@ public enum StateKind {
                     "node-features",
                     NOT_RESTORED,
                     "authenticating-node",
+                    NOT_RESTORED,
+                    "node-defaults",
                     NOT_RESTORED,
                     "balancer",
                     NOT_RESTORED,
