@@ -33,7 +33,7 @@ final class JdbcParkedStore implements ParkedStore {
                     + " CASE WHEN length(message) > 500 THEN left(message, 400) || '...' || right(message, 97) ELSE message END, size < 0";
 
     private static final String MAY_HOLD =
-            "(key IS NOT NULL OR partition IS NOT NULL OR reason IN ('DENIED', 'UNKNOWN_TOPIC'))";
+            "(key IS NOT NULL OR partition IS NOT NULL OR reason IN ('DENIED', 'UNKNOWN_TOPIC', 'TOPIC_EXPIRES'))";
 
     private static final String LIST = """
             (SELECT %1$s FROM rowlock.outbox_parked WHERE id IN (SELECT id FROM rowlock.outbox_parked ORDER BY NOT %2$s, id LIMIT %3$s) ORDER BY id)

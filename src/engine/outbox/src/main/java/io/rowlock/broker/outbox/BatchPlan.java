@@ -8,6 +8,7 @@ import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.outbox.source.LogPosition;
 import io.rowlock.broker.outbox.source.OutboxChanges;
 import io.rowlock.broker.outbox.source.OutboxRow;
+import io.rowlock.broker.outbox.source.OutboxSource;
 import io.rowlock.broker.outbox.source.ParkReason;
 import io.rowlock.broker.outbox.source.ParkedRow;
 import io.rowlock.broker.outbox.source.StoredBatch;
@@ -42,7 +43,6 @@ final class BatchPlan {
     private final RelayPartitions relayPartitions;
     private final RowOrder order;
     private final ParkingCheck.Checked checked;
-    private final MetadataImage image;
     private final TopicRights rights;
 
     private final Map<RelayPartition, List<OutboxRow>> routed = new LinkedHashMap<>();
@@ -51,6 +51,11 @@ final class BatchPlan {
     private final Set<String> stalledTopics = new HashSet<>();
     /** Lanes that were read to their end, and whose rows were all routed. */
     private final Set<PartitionId> drained = new LinkedHashSet<>();
+
+    final MetadataImage image;
+
+    /** See {@link ExpiringPublications}. The caller adds them before it routes the rows. */
+    final Set<String> expiringPublications = new HashSet<>();
 
     final OutboxChanges changes = new OutboxChanges();
     final Set<Long> undecided = new HashSet<>();
@@ -159,6 +164,13 @@ final class BatchPlan {
                 () -> checked.rowIds().contains(row.id())
                         ? rights.authorizeWrite(principal, name)
                         : rights.mayWrite(principal, name));
+        if (defect == null && expiringPublications.contains(name)) {
+            if (MissingTopics.mayAdopt(Objects.requireNonNull(topic), principal, rights)) {
+                topicsToCreate.add(name);
+            }
+            reject(row, ParkReason.TOPIC_EXPIRES, OutboxSource.expiryProblem(name));
+            return null;
+        }
         if (defect == null) {
             Integer explicit = row.partition();
             TopicInfo found = Objects.requireNonNull(topic);

@@ -13,6 +13,7 @@ import io.rowlock.broker.topic.AutoTopicCreation;
 import io.rowlock.protocol.ApiKey;
 import io.rowlock.protocol.message.SinkWakeUpRequest;
 import io.rowlock.protocol.message.SinkWakeUpResponse;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -51,7 +52,11 @@ public final class OutboxAssembly implements FeatureAssembly {
                 node.scheduler(),
                 node.random(),
                 node.ports().schemas(),
-                losses -> node.access().updateEntries(entries -> Loss.report(entries, losses)));
+                losses -> node.access().updateEntries(entries -> Loss.report(entries, losses)),
+                change -> node.access()
+                        .store()
+                        .alterConfigs(List.of(change))
+                        .thenCompose(results -> node.access().catchUp()));
     }
 
     private CompletionStage<SinkWakeUpResponse> wakeSinks(SinkWakeUpRequest request) {

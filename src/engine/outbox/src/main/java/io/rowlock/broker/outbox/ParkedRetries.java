@@ -11,6 +11,7 @@ import io.rowlock.broker.outbox.source.OutboxRow;
 import io.rowlock.broker.outbox.source.ParkReason;
 import io.rowlock.broker.outbox.source.ParkedRow;
 import io.rowlock.broker.outbox.source.ParkedStore;
+import io.rowlock.broker.partition.PartitionSettings;
 import io.rowlock.ports.async.OutageLogger;
 import java.time.Duration;
 import java.util.HashSet;
@@ -190,7 +191,7 @@ final class ParkedRetries {
             OutboxChanges changes) {
         OutboxRow row = loaded.row();
         String before = loaded.parked().reason();
-        ParkReason reason = reasonOf(row, image, rights);
+        ParkReason reason = reasonOf(row, before, image, rights);
         boolean persists = reason != null && reason.name().equals(before);
         if (!loaded.parked().isOrdered()) {
             // While such a cause lasts, it has stopped the later rows of the key too.
@@ -198,18 +199,28 @@ final class ParkedRetries {
             (isInOrder ? changes.adopted() : changes.overtaken()).add(row.id());
         } else if (reason == null || (!persists && ParkedRow.concernsTopic(before))) {
             changes.retried().add(row.id());
-        } else if (persists && reason == ParkReason.UNKNOWN_TOPIC && rights.mayCreate(row.principal(), row.topic())) {
+        } else if (persists && needsCreation(row, reason, image, rights)) {
             missingTopics.add(row.topic());
         }
     }
 
-    private @Nullable ParkReason reasonOf(OutboxRow row, MetadataImage image, TopicRights rights) {
+    private static boolean needsCreation(OutboxRow row, ParkReason reason, MetadataImage image, TopicRights rights) {
+        TopicInfo topic = image.topic(row.topic());
+        return topic == null
+                ? reason == ParkReason.UNKNOWN_TOPIC && rights.mayCreate(row.principal(), row.topic())
+                : reason == ParkReason.TOPIC_EXPIRES && MissingTopics.mayAdopt(topic, row.principal(), rights);
+    }
+
+    private @Nullable ParkReason reasonOf(OutboxRow row, String before, MetadataImage image, TopicRights rights) {
         TopicInfo topic = image.topic(row.topic());
         OutboxRow.Defect defect =
                 RowRules.check(row, row.topic(), topic, () -> rights.mayWrite(row.principal(), row.topic()));
         if (defect == null && topic != null) {
-            long millis = environment.clock().wallMillis();
-            defect = new BatchEncoder(environment.settings().apply(topic), 0, (short) 0, millis).check(row);
+            PartitionSettings settings = environment.settings().apply(topic);
+            if (before.equals(ParkReason.TOPIC_EXPIRES.name()) && ExpiringPublications.expires(settings)) {
+                return ParkReason.TOPIC_EXPIRES;
+            }
+            defect = new BatchEncoder(settings, 0, (short) 0, environment.clock().wallMillis()).check(row);
         }
         return defect == null ? null : defect.reason();
     }

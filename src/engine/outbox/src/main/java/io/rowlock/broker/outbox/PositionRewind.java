@@ -9,11 +9,6 @@ import io.rowlock.broker.cluster.loss.RestoredTopic;
 import io.rowlock.broker.outbox.source.ConsumerPosition;
 import io.rowlock.broker.outbox.source.OutboxSource;
 import io.rowlock.ports.async.Stages;
-import io.rowlock.protocol.ApiKey;
-import io.rowlock.protocol.message.ListOffsetsRequest;
-import io.rowlock.protocol.message.ListOffsetsRequest.ListOffsetsPartition;
-import io.rowlock.protocol.message.ListOffsetsRequest.ListOffsetsTopic;
-import io.rowlock.protocol.message.ListOffsetsResponse;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -39,8 +34,6 @@ final class PositionRewind {
 
     /** For this long after a divergence, an application may still have consumed from the former cluster. */
     private static final long OVERLAP_MILLIS = Duration.ofDays(1).toMillis();
-
-    private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     private final String name;
     private final OutboxSource source;
@@ -160,28 +153,11 @@ final class PositionRewind {
         if (partition == null) {
             return CompletableFuture.completedFuture(position.nextOffset());
         }
-        var latest = new ListOffsetsPartition()
-                .setPartitionIndex(partition.index())
-                .setCurrentLeaderEpoch(partition.leaderEpoch())
-                .setTimestamp(-1);
-        var request = new ListOffsetsRequest()
-                .setReplicaId(-1)
-                .setTopics(
-                        List.of(new ListOffsetsTopic().setName(position.topic()).setPartitions(List.of(latest))));
-        return environment
-                .peers()
-                .send(partition.leader(), ApiKey.LIST_OFFSETS, request, ListOffsetsResponse.class, TIMEOUT)
-                .handle((response, failure) -> {
-                    var result = failure == null
-                            ? response.topics().get(0).partitions().get(0)
-                            : null;
-                    if (result == null || result.errorCode() != 0) {
-                        throw new IllegalStateException(
-                                "after a restore or a failover, the positions are compared with their partitions, and one of those has no working leader",
-                                failure);
-                    }
-                    return result.offset();
-                });
+        return LogEnds.of(
+                environment,
+                position.topic(),
+                partition,
+                "after a restore or a failover, the positions are compared with their partitions");
     }
 
     private CompletionStage<Void> lower(Map<ConsumerPosition, Long> lowered) {

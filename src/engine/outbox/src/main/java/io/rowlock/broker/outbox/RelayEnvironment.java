@@ -6,6 +6,7 @@ import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.cluster.loss.Loss;
 import io.rowlock.broker.cluster.placement.TopicService;
+import io.rowlock.broker.cluster.store.ConfigChange;
 import io.rowlock.broker.cluster.store.PollHints;
 import io.rowlock.broker.partition.PartitionSettings;
 import io.rowlock.broker.peer.PeerRequests;
@@ -41,4 +42,5 @@ public record RelayEnvironment(
         Scheduler scheduler,
         RandomSource random,
         RecordSchemas schemas,
-        Function<List<Loss>, CompletionStage<Void>> reportLosses) {}
+        Function<List<Loss>, CompletionStage<Void>> reportLosses,
+        Function<ConfigChange, CompletionStage<Void>> alterConfigs) {}

@@ -74,6 +74,7 @@ final class RelaySession {
     private final LeaderClient leaders;
     private final ParkingCheck rejections;
     private final PositionRewind positions;
+    private final ExpiringPublications publications;
     private final RowOrder order = new RowOrder();
     private final BacklogTopics backlog = new BacklogTopics();
     private final ParkedRetries retries;
@@ -109,7 +110,8 @@ final class RelaySession {
         this.relayPartitions = new RelayPartitions(environment.clock(), environment.autoCreation());
         this.leaders = new LeaderClient(environment, pace.appends, thread);
         this.positions = new PositionRewind(name, source, environment, thread);
-        MissingTopics missing = new MissingTopics(source, environment.autoCreation());
+        this.publications = new ExpiringPublications(source, environment);
+        MissingTopics missing = new MissingTopics(source, environment);
         this.rejections = new ParkingCheck(missing, environment, thread);
         this.retries = new ParkedRetries(source.parked(), order, missing, environment, thread);
     }
@@ -293,6 +295,14 @@ final class RelaySession {
     }
 
     private CompletionStage<Activity> relay(
+            BatchPlan plan, List<PartitionId> readLanes, List<OutboxRow> rows, long endId, boolean settledAny) {
+        return publications.among(rows, plan.image).thenCompose(expiring -> {
+            plan.expiringPublications.addAll(expiring);
+            return route(plan, readLanes, rows, endId, settledAny);
+        });
+    }
+
+    private CompletionStage<Activity> route(
             BatchPlan plan, List<PartitionId> readLanes, List<OutboxRow> rows, long endId, boolean settledAny) {
         Map<Optional<PartitionId>, List<OutboxRow>> parts =
                 rows.stream().collect(Collectors.groupingBy(row -> Optional.ofNullable(row.lane())));

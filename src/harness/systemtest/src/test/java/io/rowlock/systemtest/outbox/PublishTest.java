@@ -12,14 +12,18 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.Config;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The SQL of published tables. No node relays the database {@code crm}, so its outbox shows every record in order. */
 @SuppressWarnings("NullAway.Init")
@@ -57,6 +61,45 @@ class PublishTest extends TableFixture {
                 .hasMessageContaining("would come back");
         assertThat(cleanupPolicy("customers")).isEqualTo("compact");
         assertThat(cleanupPolicy("unrelated")).isEqualTo("delete");
+    }
+
+    @Test
+    void aTopicThatAConsumerHasCreatedFirstIsCompacted() {
+        broker.createTopic("watched", 2);
+        shop.own("""
+                CREATE TABLE watched (id integer PRIMARY KEY);
+                INSERT INTO watched VALUES (1);
+                SELECT rowlock.publish('watched', 'watched'), rowlock.materialize('watched', 'watched_copy')""");
+
+        awaitRows("watched_copy", "1={\"id\": 1}");
+        assertThat(cleanupPolicy("watched")).isEqualTo("compact");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"used", "limited"})
+    void theRowsWaitWhileRetentionWouldDeleteThem(String name) throws SQLException {
+        broker.createTopic(name, 1, name.equals("used") ? Map.of() : Map.of("retention.ms", "86400000"));
+        if (name.equals("used")) {
+            send(name, 0, System.currentTimeMillis(), "1=0");
+        }
+        shop.own("""
+                CREATE TABLE %1$s (id integer PRIMARY KEY);
+                INSERT INTO %1$s VALUES (1), (2);
+                SELECT rowlock.publish('%1$s', '%1$s'), rowlock.materialize('%1$s', '%1$s_copy')""".formatted(name));
+
+        shop.await("SELECT reason FROM rowlock.v_outbox_parked WHERE topic = '" + name + "'", "TOPIC_EXPIRES");
+        assertThat(shop.query("SELECT key FROM " + name + "_copy WHERE value <> '0'")).isEmpty();
+        assertThat(cleanupPolicy(name)).isEqualTo("delete");
+
+        ConfigEntry remedy =
+                name.equals("used") ? new ConfigEntry("cleanup.policy", "compact") : new ConfigEntry("retention.ms", "-1");
+        try (Admin admin = Clients.admin(broker::bootstrapServers)) {
+            Clients.done(admin.incrementalAlterConfigs(Map.of(
+                            new ConfigResource(ConfigResource.Type.TOPIC, name),
+                            List.of(new AlterConfigOp(remedy, AlterConfigOp.OpType.SET))))
+                    .all());
+        }
+        awaitRows(name + "_copy", "1={\"id\": 1}", "2={\"id\": 2}");
     }
 
     private String cleanupPolicy(String topic) {

@@ -217,9 +217,7 @@ public final class PublishCommand extends ClientCommand implements Callable<Inte
         Map<String, String> configs = Configs.ofTopic(session, topic).values();
         if (configs.getOrDefault("cleanup.policy", "").contains("delete")
                 && !("-1".equals(configs.get("retention.ms")) && "-1".equals(configs.get("retention.bytes")))) {
-            throw CommandException.failed("Retention would delete the rows that do not change from the topic " + topic
-                    + ". Run rowlock topic alter " + topic + " --config cleanup.policy=compact, or set its"
-                    + " retention.ms and retention.bytes to -1 to keep every change.");
+            throw CommandException.failed(OutboxSource.expiryProblem(topic) + ".");
         }
     }
 

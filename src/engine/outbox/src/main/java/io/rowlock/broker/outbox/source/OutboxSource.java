@@ -31,6 +31,13 @@ public interface OutboxSource {
     Map<String, String> PUBLISHED_TOPIC_CONFIGS =
             Map.of("cleanup.policy", "compact", "max.message.bytes", Integer.toString((8 << 20) + 1024));
 
+    /** Says why a table is not published to a topic with a limited retention, and what to do. */
+    static String expiryProblem(String topic) {
+        return "Retention would delete the rows that do not change from the topic " + topic
+                + ". Run rowlock topic alter " + topic + " --config cleanup.policy=compact, or set its"
+                + " retention.ms and retention.bytes to -1 to keep every change";
+    }
+
     /**
      * The work that earlier relays left.
      *
@@ -119,7 +126,7 @@ public interface OutboxSource {
      */
     CompletionStage<List<ConsumerProgress>> progress(String name, List<TopicInfo> topics);
 
-    /** Returns those of the topics for which a published table has rows in the outbox. It may be called like {@link #consumersOf}. */
+    /** Returns those of the topics for which a published table has rows in the outbox. It may be called like {@link #consumersOf}, and completes on the calling thread. */
     default CompletionStage<Set<String>> publishedTopics(Set<String> topics) {
         return CompletableFuture.completedFuture(Set.of());
     }

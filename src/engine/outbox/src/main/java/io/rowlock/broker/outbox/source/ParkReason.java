@@ -5,6 +5,8 @@ public enum ParkReason {
     UNKNOWN_TOPIC,
     UNKNOWN_PARTITION,
     DENIED,
+    /** Retention would delete the rows of the table that is published to the topic. */
+    TOPIC_EXPIRES,
     TOO_LARGE,
     INVALID,
     /** The record may be in its topic. With any other reason it is not. */

@@ -32,7 +32,9 @@ public record ParkedRow(
 
     /** Whether the cause concerns each row of a topic. */
     public static boolean concernsTopic(String reason) {
-        return reason.equals(ParkReason.DENIED.name()) || reason.equals(ParkReason.UNKNOWN_TOPIC.name());
+        return reason.equals(ParkReason.DENIED.name())
+                || reason.equals(ParkReason.UNKNOWN_TOPIC.name())
+                || reason.equals(ParkReason.TOPIC_EXPIRES.name());
     }
 
     /** The key's SHA-256 in hexadecimal digits. */
