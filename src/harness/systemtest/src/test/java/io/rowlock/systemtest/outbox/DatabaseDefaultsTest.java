@@ -182,13 +182,42 @@ class DatabaseDefaultsTest extends InboxFixture {
         awaitRows("app.guarded", "a=1");
 
         for (String change :
-                List.of("UPDATE app.guarded SET value = '2'", "INSERT INTO app.guarded VALUES ('b', '2')")) {
+                List.of("UPDATE app.guarded SET value = '2'", "INSERT INTO app.guarded VALUES ('b', '2')", "DELETE FROM app.guarded")) {
             assertThatThrownBy(() -> shop.run(change)).hasMessageContaining("holds topic \"guarded\"");
         }
         shop.run("UPDATE app.guarded SET note = 'mine', value = value");
         send("guarded", 0, 2, "a=3");
         awaitRows("app.guarded", "a=3");
-        shop.run("SELECT rowlock.dematerialize('app.guarded')", "UPDATE app.guarded SET value = '4'");
+        send("guarded", 0, 3, "b=1", "c=1");
+        awaitRows("app.guarded", "a=3", "b=1", "c=1");
+        shop.run("BEGIN; SET LOCAL rowlock.writes_table = on; DELETE FROM app.guarded WHERE key = 'b'; COMMIT");
+        send("guarded", 0, 4, "c");
+        awaitRows("app.guarded", "a=3");
+        shop.run(
+                "SELECT rowlock.dematerialize('app.guarded')",
+                "UPDATE app.guarded SET value = '4'",
+                "DELETE FROM app.guarded");
+        awaitRows("app.guarded");
+    }
+
+    @Test
+    void aCascadeDeletesNoRowOfATable() {
+        createTopic("parent", 1);
+        createTopic("child", 1);
+        shop.own(
+                "SELECT rowlock.materialize('parent', 'parent'), rowlock.materialize('child', 'child', 'all')",
+                "ALTER TABLE child ADD FOREIGN KEY (key) REFERENCES parent ON DELETE CASCADE");
+        send("parent", 0, 1, "a=1");
+        awaitRows("parent", "a=1");
+        send("child", 0, 1, "a=2");
+        awaitRows("child", "a=2");
+
+        send("parent", 0, 2, "a");
+
+        shop.await("SELECT message LIKE '%cascading DELETE%' FROM rowlock.v_sink_parked WHERE topic = 'parent'", "t");
+        awaitRows("child", "a=2");
+        shop.own("DELETE FROM child");
+        awaitRows("parent");
     }
 
     @Test
