@@ -215,12 +215,37 @@ BEGIN
 END
 $$;
 
+-- Returns those of the records' keys that no row has.
+CREATE OR REPLACE FUNCTION rowlock.publication_missing_keys(target regclass, record_keys text[]) RETURNS text[]
+LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp AS $$
+DECLARE
+    parts record := rowlock.publication_sql(target, NULL);
+    parsed text;
+    missing text[];
+BEGIN
+    SELECT CASE cardinality(parts.names) WHEN 1 THEN format('(SELECT k.text::%s AS %s) AS c', parts.types[1], parts.names[1])
+        ELSE format('json_to_record(json_build_object(%s)) AS c (%s)',
+            string_agg(format('%L, k.text::json -> %s', (parse_ident(name))[1], n - 1), ', '), string_agg(name || ' ' || type, ', ')) END
+    INTO parsed FROM unnest(parts.names, parts.types) WITH ORDINALITY AS each (name, type, n);
+    BEGIN
+        EXECUTE format('SELECT ARRAY(SELECT k.text FROM unnest($1) AS k (text) WHERE NOT EXISTS (SELECT FROM %s, %s AS r WHERE %s AND %s = k.text OFFSET 0))',
+            parsed, parts.source, rowlock.publication_same_key(parts.names, parts.operators, 'c'), format(parts.key_of, 'r'))
+        INTO missing USING record_keys;
+    EXCEPTION WHEN data_exception OR integrity_constraint_violation THEN
+        -- A key does not fit the columns, as after the table was replaced. Only a scan of the table can compare its text.
+        EXECUTE format('SELECT ARRAY(SELECT unnest($1) COLLATE "C" EXCEPT SELECT %s FROM %s AS r)', format(parts.key_of, 'r'), parts.source)
+        INTO missing USING record_keys;
+    END;
+    RETURN missing;
+END
+$$;
+
 -- A row must have the same key and value in every session. Row security must fail a statement instead of hiding rows from it.
 DO $$
 DECLARE
     signature text;
 BEGIN
-    FOREACH signature IN ARRAY '{rowlock.publication_change,rowlock.publication_copy}'::text[] LOOP
+    FOREACH signature IN ARRAY '{rowlock.publication_change,rowlock.publication_copy,rowlock.publication_missing_keys}'::text[] LOOP
         EXECUTE pg_catalog.format('ALTER FUNCTION %s SET TimeZone = ''UTC'' SET DateStyle = ''ISO, MDY'' SET IntervalStyle = iso_8601'
             ' SET extra_float_digits = 1 SET bytea_output = hex SET lc_monetary = ''C'' SET quote_all_identifiers = off SET row_security = off'
             ' SET enable_seqscan = off SET enable_bitmapscan = off SET enable_indexscan = on SET enable_tidscan = on SET jit = off', signature);

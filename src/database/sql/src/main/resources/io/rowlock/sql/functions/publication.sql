@@ -3,9 +3,9 @@
 CREATE OR REPLACE FUNCTION rowlock.publication_triggers()
 RETURNS TABLE (source regclass, topic text, columns text[], publisher oid, is_enabled boolean)
 LANGUAGE sql STABLE SET search_path = pg_catalog, pg_temp AS $$
-    -- Each argument ends with a zero byte.
+    -- Each argument ends with a zero byte. A trigger that was disabled and enabled again no longer fires always.
     SELECT tgrelid, arguments[1], nullif(arguments[2:], '{}'), proowner,
-        NOT EXISTS (SELECT FROM pg_trigger AS each WHERE each.tgfoid = t.tgfoid AND each.tgenabled IN ('D', 'R'))
+        tgenabled = 'A' AND NOT EXISTS (SELECT FROM pg_trigger AS each WHERE each.tgfoid = t.tgfoid AND each.tgenabled IN ('D', 'R'))
     FROM pg_trigger AS t JOIN pg_proc AS p ON p.oid = tgfoid, LATERAL (
         SELECT array_agg(convert_from(substring(tgargs FROM start + 1 FOR stop - start), getdatabaseencoding()) ORDER BY stop) AS arguments
         FROM (SELECT lag(n, 1, -1) OVER (ORDER BY n) + 1 AS start, n AS stop FROM generate_series(0, length(tgargs) - 1) AS n
@@ -182,7 +182,7 @@ BEGIN
             AND (publication_lock.mode = 'ACCESS EXCLUSIVE' OR l.mode NOT IN ('AccessShareLock', 'RowShareLock'))
             AND (holders IS NULL OR virtualtransaction = ANY (holders));
         IF clock_timestamp() > deadline THEN
-            RAISE EXCEPTION 'Cannot change the triggers of table % while other transactions use it%', target, coalesce(': ' || pids, '')
+            RAISE EXCEPTION 'Cannot lock table % while other transactions use it%', target, coalesce(': ' || pids, '')
                 USING ERRCODE = 'lock_not_available';
         END IF;
         PERFORM pg_sleep(0.1);
@@ -264,7 +264,7 @@ DECLARE
     owner name;
     callers_role text;
     known record;
-    gone text;
+    is_stale boolean := false;
     is_large boolean;
 BEGIN
     PERFORM rowlock.publication_check_isolation();
@@ -275,11 +275,12 @@ BEGIN
     wanted := CASE WHEN wanted IS NULL THEN known.columns ELSE ARRAY(SELECT DISTINCT unnest(wanted) ORDER BY 1) END;
     PERFORM rowlock.publication_check(target, topic, wanted);
     IF known.source IS NULL OR known.problem IS NOT NULL OR known.columns IS DISTINCT FROM wanted THEN
-        SELECT string_agg(part, ', ') INTO gone FROM rowlock.own_publication AS p, unnest(p.shape) AS part
-        WHERE p.source = target AND starts_with(part, 'partition ') AND part <> ALL (rowlock.publication_shape(target, wanted));
-        IF gone IS NOT NULL THEN
-            RAISE WARNING 'Table % no longer has %. Topic "%" keeps the rows that left with a partition', target, gone, topic;
-        END IF;
+        -- Rows leave without a tombstone with their table or their partition, and while the trigger does not fire.
+        is_stale := EXISTS (
+            SELECT FROM rowlock.own_publication AS p WHERE p.topic = publication_open.topic AND (
+                p.has_stale_keys OR NOT EXISTS (SELECT FROM rowlock.publication_triggers() AS t WHERE t.source = p.source AND t.is_enabled)
+                OR EXISTS (SELECT FROM unnest(p.shape) AS part
+                    WHERE starts_with(part, 'partition ') AND part <> ALL (rowlock.publication_shape(target, wanted)))));
         DELETE FROM rowlock.own_publication AS p WHERE p.source = target OR p.topic = publication_open.topic;
         PERFORM rowlock.publication_remove(target, topic, patience);
     END IF;
@@ -290,8 +291,8 @@ BEGIN
         EXECUTE format('SELECT FROM %1$s AS r, %1$s AS c WHERE %2$s LIMIT 0', target,
             (SELECT rowlock.publication_same_key(names, operators, 'c') FROM rowlock.publication_sql(target, wanted)));
     END IF;
-    INSERT INTO rowlock.own_publication (source, table_name, topic, shape)
-    SELECT target, target::text, topic, rowlock.publication_shape(target, wanted)
+    INSERT INTO rowlock.own_publication (source, table_name, topic, shape, has_stale_keys)
+    SELECT target, target::text, topic, rowlock.publication_shape(target, wanted), is_stale
     WHERE NOT EXISTS (SELECT FROM rowlock.own_publication AS p WHERE p.source = target);
     IF copy_later IS NOT TRUE AND EXISTS (SELECT FROM rowlock.own_publication AS p WHERE p.source = target AND copied_at IS NULL) THEN
         EXECUTE format('SELECT EXISTS (SELECT FROM %s OFFSET 10000)', target) INTO is_large;
@@ -313,6 +314,29 @@ LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp AS $$
 BEGIN
     UPDATE rowlock.own_publication SET last_key = NULL, copied_rows = 0, copied_at = NULL WHERE source = target AND (again OR topic_id <> new_topic_id);
     UPDATE rowlock.own_publication SET topic_id = new_topic_id WHERE source = target;
+END
+$$;
+
+-- The command calls it with the keys of the topic's records. It writes a tombstone for each one that no row has, and returns their number.
+-- A writer may have inserted such a key without having committed, and its record would then precede the tombstone. The lock waits for it.
+CREATE OR REPLACE FUNCTION rowlock.publication_prune(target regclass, record_keys text[]) RETURNS integer
+LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp AS $$
+DECLARE
+    callers_role text := rowlock.publication_set_role((SELECT pg_get_userbyid(relowner) FROM pg_class WHERE oid = target));
+    published_to text;
+    stale text[];
+BEGIN
+    PERFORM rowlock.publication_check_isolation();
+    SELECT topic INTO STRICT published_to FROM rowlock.own_publication WHERE source = target;
+    stale := rowlock.publication_missing_keys(target, record_keys);
+    IF cardinality(stale) > 0 THEN
+        PERFORM rowlock.publication_lock(target, 'SHARE', current_setting('lock_timeout')::interval);
+        PERFORM rowlock.publication_check_key(target, published_to);
+        stale := rowlock.publication_missing_keys(target, stale);
+        PERFORM rowlock.publication_write(target, published_to, stale, '{}');
+    END IF;
+    PERFORM rowlock.publication_set_role(callers_role);
+    RETURN cardinality(stale);
 END
 $$;
 

@@ -2,6 +2,7 @@
 
 -- The progress of each copy. The triggers never read it, because a writer's snapshot may be older than its row.
 -- shape has the columns and partitions at the start of the copy, and last_key the text of each key column in the last copied row.
+-- has_stale_keys means that rows may have left the table without a tombstone.
 CREATE TABLE IF NOT EXISTS rowlock.publication (
     source regclass PRIMARY KEY,
     table_name text NOT NULL,
@@ -11,7 +12,8 @@ CREATE TABLE IF NOT EXISTS rowlock.publication (
     shape text[] NOT NULL,
     last_key text[],
     copied_rows bigint NOT NULL DEFAULT 0,
-    copied_at timestamptz
+    copied_at timestamptz,
+    has_stale_keys boolean NOT NULL DEFAULT false
 );
 
 -- The row versions that an open transaction has replaced before their deferred trigger fired. See rowlock.publication_change.
@@ -32,7 +34,10 @@ WHERE role_name = current_user::text
 WITH CHECK OPTION;
 
 CREATE OR REPLACE VIEW rowlock.v_publications AS
-SELECT table_name, topic, columns, role_name, state, copied_rows, problem FROM rowlock.publication_list() ORDER BY table_name;
+SELECT table_name, topic, columns, role_name, state, copied_rows, coalesce(problem, (
+    SELECT 'Its topic may have keys that the table lacks: run the command rowlock publish'::text FROM rowlock.own_publication AS p
+    WHERE p.source::oid = listed.source::oid AND has_stale_keys)) AS problem
+FROM rowlock.publication_list() AS listed ORDER BY table_name;
 
 DO $$
 BEGIN

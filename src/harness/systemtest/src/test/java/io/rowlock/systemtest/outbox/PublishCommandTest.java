@@ -181,6 +181,29 @@ class PublishCommandTest {
         assertThat(shop.query("SELECT topic FROM rowlock.v_publications")).doesNotContain("people");
     }
 
+    @Test
+    void theCommandDeletesTheKeysThatHaveLeftWithoutATombstone() throws SQLException {
+        shop.own("""
+                CREATE TABLE visit (id integer PRIMARY KEY) PARTITION BY LIST (id);
+                CREATE TABLE visit_old PARTITION OF visit FOR VALUES IN (1);
+                CREATE TABLE visit_new PARTITION OF visit DEFAULT;
+                INSERT INTO visit VALUES (1), (2), (3);
+                SELECT rowlock.publish('visit', 'visits');
+                ALTER TABLE visit DETACH PARTITION visit_old;
+                SELECT rowlock.publish('visit', 'visits')""");
+        String problem = "SELECT problem IS NOT NULL FROM rowlock.v_publications WHERE topic = 'visits'";
+        assertThat(shop.query(problem)).containsExactly("t");
+
+        run("visit --topic visits --database shop").expectSuccess();
+
+        assertThat(latest("visits")).containsExactly("2={\"id\":2}", "3={\"id\":3}");
+        assertThat(shop.query(problem)).containsExactly("f");
+
+        shop.own("SELECT rowlock.produce('visits', 'stray', 'v')");
+        run("visit --topic visits --database shop --copy-again").expectSuccess();
+        assertThat(latest("visits")).hasSize(2);
+    }
+
     private void assertFails(int exitCode, String message, String arguments) {
         CommandResult result = run(arguments);
         assertThat(result.err()).contains(message);

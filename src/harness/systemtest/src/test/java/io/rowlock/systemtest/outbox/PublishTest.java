@@ -285,10 +285,54 @@ class PublishTest extends TableFixture {
         crm.run("DROP TABLE after");
         assertThat(status("before", "state, problem")).startsWith("stopped The table was dropped");
         crm.run("CREATE TABLE after (id integer PRIMARY KEY)", "SELECT rowlock.publish('after', 'before')");
-        assertThat(status("before", "state, problem")).isEqualTo("copied");
+        assertThat(status("before", "state, problem")).startsWith("copied Its topic may have keys");
         crm.run("DROP TABLE after", "SELECT rowlock.unpublish('after')");
         assertThat(crm.query("SELECT state FROM rowlock.v_publications WHERE topic = 'before'"))
                 .isEmpty();
+    }
+
+    @Test
+    void aTriggerThatWasDisabledForAWhileLeavesAProblem() throws SQLException {
+        publish("paused", "id integer PRIMARY KEY", "(1), (2)");
+        crm.run("ALTER TABLE paused DISABLE TRIGGER USER; DELETE FROM paused; ALTER TABLE paused ENABLE TRIGGER USER");
+        assertThat(status("paused", "problem")).contains("disabled");
+        for (String change : List.of("ADD v text", "ADD w text")) {
+            crm.run("SELECT rowlock.publish('paused', 'paused')");
+            assertThat(status("paused", "problem")).contains("keys that the table lacks");
+            crm.run("ALTER TABLE paused " + change);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            plain  | id integer PRIMARY KEY                                      | (1)                    | 2
+            unfit  | id integer PRIMARY KEY                                      | (1)                    | a
+            padded | id integer PRIMARY KEY                                      | (1)                    | 01
+            named  | text text COLLATE "C" PRIMARY KEY                           | ('a')                  | b
+            pairs  | "A" timestamptz, b bytea, PRIMARY KEY ("A", b)              | ('2020-01-02Z', 'x')   | ["2020-01-02T00:00:00+00:00", "y"]
+            nests  | a jsonb, b integer[], PRIMARY KEY (a, b)                    | ('"1"', '{1}')         | [1, [1]]
+            former | a integer, b text, PRIMARY KEY (a, b)                       | (1, 'a')               | 1
+            """)
+    void onlyAKeyWithoutARowGetsATombstone(String name, String columns, String row, String stale) throws SQLException {
+        publish(name, columns, row);
+        String record = records(name).get(0);
+
+        crm.run("SELECT rowlock.publication_prune('%s', ARRAY['%s', '%s'])"
+                .formatted(name, record.substring(0, record.indexOf('=')), stale));
+
+        assertThat(records(name)).containsExactly(record, stale + "=");
+    }
+
+    @Test
+    void noTombstoneFollowsTheRecordOfAnOpenInsert() throws SQLException {
+        publish("racing", "id integer PRIMARY KEY", "(1)");
+        String prune = "SELECT rowlock.publication_prune('racing', '{2}')";
+        try (Connection open = begin("READ COMMITTED", "INSERT INTO racing VALUES (2)")) {
+            assertThatThrownBy(() -> crm.run("SET lock_timeout = 200", prune)).hasMessageStartingWith("55P03");
+            open.commit();
+        }
+        crm.run(prune);
+        assertEqual("racing");
     }
 
     @Test

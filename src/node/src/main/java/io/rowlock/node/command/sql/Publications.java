@@ -107,6 +107,28 @@ record Publications(Connection connection, Consumer<String> notices) {
         return ask("SELECT rowlock.publish_rows(?)", table);
     }
 
+    /** Whether rows may have left the table without a tombstone. */
+    boolean hasStaleKeys(String table) throws SQLException {
+        return ask(
+                "SELECT EXISTS (SELECT FROM rowlock.own_publication WHERE has_stale_keys AND source::oid = " + TABLE
+                        + "::oid)",
+                table);
+    }
+
+    /** A complete copy then ends now, so that {@link #progress} also counts the tombstones in the outbox. */
+    void setStaleKeys(String table, boolean hasAny) throws SQLException {
+        execute(
+                "UPDATE rowlock.own_publication SET has_stale_keys = ?, copied_at = CASE WHEN copied_at IS NOT NULL"
+                        + " THEN pg_catalog.clock_timestamp() END WHERE source::oid = " + TABLE + "::oid RETURNING true",
+                hasAny,
+                table);
+    }
+
+    /** Writes a tombstone for each of these keys that no row has. */
+    void prune(String table, List<String> keys) throws SQLException {
+        whenUnlocked("SELECT true FROM rowlock.publication_prune(" + TABLE + ", ?::text[])", table, array(keys));
+    }
+
     Progress progress(String table) throws SQLException {
         List<Progress> found = query(
                 "SELECT copied_rows, (SELECT pg_catalog.sum(greatest(reltuples, 0))::bigint FROM pg_catalog.pg_class WHERE relkind = 'r'"

@@ -82,7 +82,7 @@ public final class PublishCommand extends ClientCommand implements Callable<Inte
             description = "Publish only these columns. Default: those of the last run, or else all.")
     List<String> columns = new ArrayList<>();
 
-    @Option(names = "--copy-again", description = "Copy all rows again, although the table is already published.")
+    @Option(names = "--copy-again", description = "Copy all rows again, and delete the keys that the table lacks.")
     boolean copiesAgain;
 
     @Option(
@@ -173,6 +173,13 @@ public final class PublishCommand extends ClientCommand implements Callable<Inte
                 start(publications, session, table, topic);
             }
             long rows = copy(publications, table, cluster().timeout());
+            if (publications.hasStaleKeys(table)) {
+                notice("Deleting the keys that the table lacks.");
+                try (ClientSession session = cluster().open()) {
+                    new StaleKeys(publications, session).delete(table, topic);
+                }
+                rows = copy(publications, table, cluster().timeout());
+            }
             output().done(
                             new Row().with("table", table).with("topic", topic).with("copiedRows", rows),
                             "Published " + table + " to the topic " + topic + ", with a copy of "
@@ -199,6 +206,9 @@ public final class PublishCommand extends ClientCommand implements Callable<Inte
                     + " lacks. Choose a new topic, or pass --keep-records.");
         }
         publications.publish(table, topic, columns, partitions.get(0).topicId(), copiesAgain || isMissing);
+        if (keepsRecords || copiesAgain) {
+            publications.setStaleKeys(table, !keepsRecords);
+        }
     }
 
     private void create(AdminSession session, String topic) {
