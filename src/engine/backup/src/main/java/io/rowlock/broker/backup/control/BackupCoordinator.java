@@ -27,14 +27,16 @@ import io.rowlock.ports.async.PeriodicTask;
 import io.rowlock.ports.async.Stages;
 import java.io.IOException;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,8 +46,8 @@ import org.jspecify.annotations.Nullable;
  * continues. Each round first looks for later manifests in the bucket, so a restored PostgreSQL forgets nothing.
  *
  * <p>A restored PostgreSQL may lack a tiered topic that a node writes back later. After the adoption of a manifest that
- * is two or more ahead, the manifests therefore keep all tiered partitions that the metadata lacks, for one backup
- * retention. A topic that is written back after that time starts at its local start.
+ * is two or more ahead, the manifests therefore keep the tiered partitions that the metadata lacks. See
+ * {@link ManifestAdoption}.
  */
 public final class BackupCoordinator {
 
@@ -263,7 +265,9 @@ public final class BackupCoordinator {
                 .toList();
         // An eviction needs two manifests, so the next one has no evicted records of a topic that the metadata lacks.
         boolean farAhead = manifest.id().number() > expected.number() + 1;
-        long keepUntil = node.clock().wallMillis() + node.config().retention().toMillis();
+        long now = node.clock().wallMillis();
+        Set<UUID> listed = topicsOf(manifest.partitions());
+        Set<UUID> unknown = topicsOf(manifest.tieredPartitionsNotIn(image));
         return cluster.metadata()
                 .transact(entries -> {
                     ManifestId stored = entries.get(BackupState.STORED).manifest();
@@ -274,7 +278,9 @@ public final class BackupCoordinator {
 
                         DeletedRecords.remove(entries, deleted);
                         if (farAhead) {
-                            ManifestAdoption.keepUnknownPartitions(entries, keepUntil);
+                            ManifestAdoption.keepUnknownPartitions(entries, now + node.config().retention().toMillis());
+                        } else {
+                            ManifestAdoption.update(entries, image, listed, unknown, now);
                         }
                     }
                     return follows;
@@ -283,25 +289,17 @@ public final class BackupCoordinator {
                     if (!published) {
                         throw new LostRaceException();
                     }
-                    if (farAhead) {
-                        warnOfUnknownPartitions(manifest, image, keepUntil);
+                    if (farAhead && !unknown.isEmpty()) {
+                        LOG.log(
+                                System.Logger.Level.WARNING,
+                                "The bucket has tiered partitions that PostgreSQL lacks, of the topics with the ids "
+                                        + unknown + ". Start the nodes that have them.");
                     }
                 });
     }
 
-    private static void warnOfUnknownPartitions(Manifest adopted, MetadataImage image, long keepUntilMillis) {
-        List<UUID> topics = adopted.tieredPartitionsNotIn(image).keySet().stream()
-                .map(PartitionId::topicId)
-                .distinct()
-                .sorted()
-                .toList();
-        if (!topics.isEmpty()) {
-            LOG.log(
-                    System.Logger.Level.WARNING,
-                    "The bucket has tiered partitions that PostgreSQL lacks, of the topics with the ids " + topics
-                            + ". Start the nodes that have them before " + Instant.ofEpochMilli(keepUntilMillis)
-                            + ", or their evicted records are deleted.");
-        }
+    private static Set<UUID> topicsOf(Map<PartitionId, Manifest.Listing> partitions) {
+        return partitions.keySet().stream().map(PartitionId::topicId).collect(Collectors.toCollection(TreeSet::new));
     }
 
     private void onPublished(ManifestRound.Result result) {

@@ -163,10 +163,8 @@ final class ManifestRound {
 
     private Result write(Map<PartitionId, PartitionIndex> copies) throws IOException {
         MetadataImage image = node.image();
-        Map<PartitionId, Manifest.Listing> listings = new HashMap<>();
-        if (ManifestAdoption.keepsUnknownPartitions(image, node.clock().wallMillis())) {
-            listings.putAll(base.tieredPartitionsNotIn(image));
-        }
+        Map<PartitionId, Manifest.Listing> listings = new HashMap<>(base.tieredPartitionsNotIn(image));
+        listings.keySet().removeIf(id -> !ManifestAdoption.keepsUnknownPartitions(image, id.topicId()));
         copies.forEach((partition, index) -> listings.put(
                 partition,
                 new Manifest.Listing(index, evictableEnd(base.listing(partition).index(), index))));

@@ -6,6 +6,7 @@ import io.rowlock.broker.backup.format.Manifest;
 import io.rowlock.broker.backup.format.PartitionIndex;
 import io.rowlock.broker.cluster.backup.BackupState;
 import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.cluster.loss.Loss;
 import io.rowlock.broker.cluster.store.Reassignment;
 import io.rowlock.broker.outbox.source.PositionEpoch;
 import io.rowlock.broker.partition.PartitionView;
@@ -100,12 +101,13 @@ class TieredHistoryScenariosTest extends BackupScenarios {
         assertThat(keys(backup())).containsExactly("a=1", "x=2", "y=2", "z=2");
     }
 
-    @Test
-    void aTopicThatIsWrittenBackLateKeepsItsEvictedRecords() throws IOException {
+    @ParameterizedTest
+    @ValueSource(ints = {8, 90})
+    void aTopicThatIsWrittenBackLateKeepsItsEvictedRecords(int seconds) throws IOException {
         restoreTheStoreToBeforeTheTopic();
         cluster.node(1).kill();
         cluster.node(1).start();
-        advance(8);
+        advance(seconds);
 
         List.of(2, 3).forEach(world.conditions::reach);
         await(() -> cluster.image().topic(cluster.topic.id()) != null);
@@ -114,14 +116,28 @@ class TieredHistoryScenariosTest extends BackupScenarios {
         advance(5);
 
         assertThat(keys(backup())).containsExactly("a=1", "b=2");
+        assertThat(Loss.in(cluster.image())).noneMatch(loss -> loss.origin().equals("the backup"));
     }
 
     @Test
-    void aTopicThatIsNeverWrittenBackLeavesTheBucket() {
+    void aTopicThatIsNeverWrittenBackLeavesTheBucketOnceItsLossIsAcknowledged() {
         restoreTheStoreToBeforeTheTopic();
 
         List.of(2, 3).forEach(id -> cluster.node(id).kill());
         advance(90);
+        assertThat(bucket.objects.keys()).anyMatch(key -> key.endsWith(".chunk"));
+        List<String> ids = Loss.in(cluster.image()).stream()
+                .filter(loss -> loss.message().contains(cluster.topic.id().toString()))
+                .map(Loss::id)
+                .toList();
+        CompletableFuture<?> acknowledged = world.store
+                .updateEntries(entries -> {
+                    Loss.acknowledge(entries, ids);
+                    return true;
+                })
+                .toCompletableFuture();
+        await(acknowledged::isDone);
+        advance(60);
 
         assertThat(bucket.objects.keys()).noneMatch(key -> key.endsWith(".chunk"));
     }
