@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param nodes all nodes of the new cluster, or empty if they are unknown
  * @param ignoreDamage whether to finish without the objects that are missing or damaged
  * @param broker that node's static settings
+ * @param isDrill whether the new cluster must not reach the sources of its links, as even a paused link would
  */
 public record RestoreOptions(
         @Nullable String clusterId,
@@ -25,7 +26,8 @@ public record RestoreOptions(
         int nodeId,
         Set<Integer> nodes,
         boolean ignoreDamage,
-        BrokerSettings broker) {
+        BrokerSettings broker,
+        boolean isDrill) {
 
     boolean allows(ManifestId id) {
         return (manifest == null || manifest == id.number())

@@ -8,6 +8,7 @@ import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.image.PartitionInfo;
 import io.rowlock.broker.cluster.image.TopicInfo;
+import io.rowlock.broker.cluster.link.LinkDefinition;
 import io.rowlock.broker.cluster.link.LinkedTopic;
 import io.rowlock.broker.cluster.loss.Divergence;
 import io.rowlock.broker.cluster.rules.RollbackCheck;
@@ -73,7 +74,7 @@ record RestorePlan(Backup backup, RestoreOptions options) {
         Map<String, String> allNodes = new HashMap<>(metadata.brokerOverrides().allNodes());
         allNodes.putAll(addedSettings());
         return MetadataSnapshot.image(
-                metadata.clusterId(), 0, topics, metadata.brokerOverrides().withAllNodes(allNodes), metadata.entries());
+                metadata.clusterId(), 0, topics, metadata.brokerOverrides().withAllNodes(allNodes), options.isDrill() ? LinkDefinition.withoutSettings(metadata.entries()) : metadata.entries());
     }
 
     /** The dynamic settings that replace the original's static ones. */

@@ -126,7 +126,7 @@ public final class Drill {
         try (ClientSession session = new Connection(login.clientProperties(address), REQUEST_TIMEOUT).open()) {
             Map<TopicPartition, Offsets.Range> ranges = awaitPartitions(session, node);
             Duration took = restoring.plusNanos(System.nanoTime() - began);
-            // A paused link still logs in to its source, and a user of the backup could resume it.
+            // The links have lost their settings, and their topics would stay read-only.
             Links.list(session)
                     .forEach(link -> Links.failOver(session, link.name(), List.of(), STALL_LIMIT, reasons -> {}));
             report(ranges, took);

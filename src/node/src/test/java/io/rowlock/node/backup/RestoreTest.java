@@ -13,6 +13,7 @@ import io.rowlock.broker.backup.format.Manifest;
 import io.rowlock.broker.backup.format.PartitionIndex;
 import io.rowlock.broker.cluster.backup.ManifestId;
 import io.rowlock.broker.cluster.image.MetadataEntries;
+import io.rowlock.broker.cluster.link.LinkDefinition;
 import io.rowlock.broker.cluster.security.AuthenticatingNodes;
 import io.rowlock.broker.cluster.undo.SavedOffset;
 import io.rowlock.broker.config.BrokerSettings;
@@ -125,14 +126,14 @@ class RestoreTest {
             sample.write(number, number > 1);
         }
 
-        assertThat(preview(new RestoreOptions(null, 3L, null, 1, Set.of(), false, BrokerSettings.DEFAULTS)))
+        assertThat(preview(new RestoreOptions(null, 3L, null, 1, Set.of(), false, BrokerSettings.DEFAULTS, false)))
                 .contains("Backup: manifest 3 ");
         assertThat(preview(new RestoreOptions(
-                        null, null, Instant.ofEpochSecond(3), 1, Set.of(), false, BrokerSettings.DEFAULTS)))
+                        null, null, Instant.ofEpochSecond(3), 1, Set.of(), false, BrokerSettings.DEFAULTS, false)))
                 .contains("Backup: manifest 2 ");
         assertThatExceptionOfType(BackupException.class)
                 .isThrownBy(
-                        () -> preview(new RestoreOptions(null, 1L, null, 1, Set.of(), false, BrokerSettings.DEFAULTS)))
+                        () -> preview(new RestoreOptions(null, 1L, null, 1, Set.of(), false, BrokerSettings.DEFAULTS, false)))
                 .withMessageContainingAll("no complete and readable backup with the manifest 1", "from 1", "to 4");
     }
 
@@ -151,10 +152,10 @@ class RestoreTest {
                         "--cluster", "original  manifest 1", "other  manifest 5, begun at 1970-01-01T00:01:00Z");
         assertThatExceptionOfType(BackupException.class)
                 .isThrownBy(() ->
-                        preview(new RestoreOptions("typo", null, null, 1, Set.of(), false, BrokerSettings.DEFAULTS)))
+                        preview(new RestoreOptions("typo", null, null, 1, Set.of(), false, BrokerSettings.DEFAULTS, false)))
                 .withMessageContaining("no backup of cluster typo");
         assertThat(preview(new RestoreOptions(
-                        SampleBackup.CLUSTER, null, null, 1, Set.of(), false, BrokerSettings.DEFAULTS)))
+                        SampleBackup.CLUSTER, null, null, 1, Set.of(), false, BrokerSettings.DEFAULTS, false)))
                 .contains("of cluster original");
     }
 
@@ -251,8 +252,21 @@ class RestoreTest {
         sample.store.delete(List.of(sample.section(sample.write(1, true), NodeSections.SCHEMAS)));
 
         assertThatThrownBy(() -> preview(options())).hasMessageContaining("--ignore-damage");
-        assertThat(preview(new RestoreOptions(null, null, null, 1, Set.of(), true, BrokerSettings.DEFAULTS)))
+        assertThat(preview(new RestoreOptions(null, null, null, 1, Set.of(), true, BrokerSettings.DEFAULTS, false)))
                 .contains("orders: end offsets 20", "LOSS The schemas are not restored");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void theLinksOfADrillDoNotKnowTheirSources(boolean isDrill) throws IOException {
+        sample.entries = MetadataEntries.of(Map.of(
+                "link", Map.of(List.of("dr"), List.of("running", "source", "bootstrap.servers", "127.0.0.1:1"))));
+        sample.write(1, true);
+        RestoreOptions options = new RestoreOptions(null, null, null, 1, Set.of(), false, BrokerSettings.DEFAULTS, isDrill);
+
+        assertThat(LinkDefinition.in(new RestorePlan(sample.read(), options).image()).values())
+                .singleElement()
+                .satisfies(link -> assertThat(link.settings()).hasSize(isDrill ? 0 : 1));
     }
 
     @Test

@@ -135,6 +135,6 @@ final class SampleBackup {
 
     /** The options for node 1. */
     static RestoreOptions options(Integer... nodes) {
-        return new RestoreOptions(null, null, null, 1, Set.of(nodes), false, BrokerSettings.DEFAULTS);
+        return new RestoreOptions(null, null, null, 1, Set.of(nodes), false, BrokerSettings.DEFAULTS, false);
     }
 }

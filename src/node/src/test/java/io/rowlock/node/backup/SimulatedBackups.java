@@ -74,7 +74,7 @@ public final class SimulatedBackups implements EventSequence.Backups, ObjLongCon
     @Override
     public void restore(SimSite original, SimSite target) throws IOException, InterruptedException {
         PrintWriter out = new PrintWriter(new StringWriter());
-        RestoreOptions options = new RestoreOptions(null, null, null, 1, Set.of(1), false, target.settings());
+        RestoreOptions options = new RestoreOptions(null, null, null, 1, Set.of(1), false, target.settings(), false);
         RestorePlan plan = new RestorePlan(new BackupSource(original.objects()).newest(options, out), options);
         Bucket bucket = new Bucket(target.objects(), target.image().clusterId());
         assertThat(new BackupCopy(plan.backup(), bucket, target.clock(), out).run())

@@ -6,6 +6,7 @@ import io.rowlock.broker.cluster.image.EntryEditor;
 import io.rowlock.broker.cluster.image.EntryKind;
 import io.rowlock.broker.cluster.image.FieldType;
 import io.rowlock.broker.cluster.image.Layout;
+import io.rowlock.broker.cluster.image.MetadataEntries;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import java.util.Collections;
 import java.util.List;
@@ -59,6 +60,14 @@ public record LinkDefinition(String name, Mode mode, String sourceClusterId, Map
 
     public static SortedMap<String, LinkDefinition> in(MetadataImage image) {
         return image.entries().get(STORED);
+    }
+
+    /** Returns the entries with links that have neither an address nor credentials, and so cannot reach their sources. */
+    public static MetadataEntries withoutSettings(MetadataEntries entries) {
+        List<LinkDefinition> links = entries.get(STORED).values().stream()
+                .map(each -> new LinkDefinition(each.name, each.mode, each.sourceClusterId, Map.of()))
+                .toList();
+        return entries.update(STORED.name(), VALUE.encodeAll(links), Set.of());
     }
 
     public LinkDefinition with(Mode next) {
