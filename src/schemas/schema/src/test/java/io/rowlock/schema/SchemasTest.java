@@ -3,6 +3,7 @@ package io.rowlock.schema;
 import static io.rowlock.schema.SchemaType.AVRO;
 import static io.rowlock.schema.SchemaType.JSON;
 import static io.rowlock.schema.SchemaType.PROTOBUF;
+import static io.rowlock.schema.TestSchemas.hex;
 import static io.rowlock.schema.TestSchemas.parse;
 import static io.rowlock.schema.TestSchemas.repeat;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -38,6 +39,24 @@ class SchemasTest {
         String saved = "\uFEFF// It's a {header}\r\n" + text.replace("@", " /* größe \" */\r\n\t") + " // end";
         assertThat(parse(type, saved).canonical())
                 .isEqualTo(parse(type, text.replace("@", "")).canonical());
+    }
+
+    static Stream<Arguments> rejectsAStringThatIsNotUtf8() {
+        return Stream.of(
+                arguments(AVRO, "'string'", "02ff"),
+                arguments(AVRO, "'string'", "808020" + "61".repeat((1 << 18) - 1) + "ff"),
+                arguments(AVRO, "{'type':'map','values':'null'}", "0202ff00"),
+                arguments(PROTOBUF, "syntax = 'proto3'; message A { string a = 1; }", "000a01ff"),
+                arguments(PROTOBUF, "syntax = 'proto3'; message A { map<string, int32> a = 1; }", "000a030a01ff"));
+    }
+
+    @ParameterizedTest(name = "{index}: {1}")
+    @MethodSource
+    void rejectsAStringThatIsNotUtf8(SchemaType type, String text, String record) {
+        ParsedSchema schema = parse(type, text);
+        assertThatThrownBy(() -> schema.toJson(hex(record))).hasMessageContaining("not UTF-8");
+        assertThatThrownBy(() -> schema.toKeyJson(hex(record))).hasMessageContaining("not UTF-8");
+        schema.validate(hex(record));
     }
 
     static Stream<Arguments> rejectsASchemaBeyondALimit() {

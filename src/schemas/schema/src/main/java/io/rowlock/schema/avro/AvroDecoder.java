@@ -9,7 +9,7 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
-import java.nio.charset.StandardCharsets;
+import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;
@@ -246,7 +246,7 @@ final class AvroDecoder {
 
     private String string() throws IOException {
         long length = input.readLong();
-        return new String(payload, skip(length), (int) length, StandardCharsets.UTF_8);
+        return output.text(ByteBuffer.wrap(payload, skip(length), (int) length));
     }
 
     /** Returns the offset of the skipped bytes. */

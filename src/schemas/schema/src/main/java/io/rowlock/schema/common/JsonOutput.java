@@ -14,6 +14,10 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.Writer;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.CharsetDecoder;
+import java.nio.charset.CodingErrorAction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -77,10 +81,21 @@ public final class JsonOutput {
     /** Writes a string, and never holds a long one in memory. */
     public void writeUtf8(InputStream bytes, int length) throws IOException {
         if (length <= ChunkedText.CHUNK_LENGTH) {
-            json.writeString(new String(bytes.readNBytes(length), UTF_8));
+            json.writeString(text(ByteBuffer.wrap(bytes.readNBytes(length))));
         } else {
-            json.writeString(new InputStreamReader(bytes, UTF_8), -1);
+            json.writeString(new InputStreamReader(bytes, decoder()), -1);
         }
+    }
+
+    /** Decodes a string of the record. */
+    public String text(ByteBuffer bytes) throws CharacterCodingException {
+        return decoder().decode(bytes).toString();
+    }
+
+    /** A replacement character would change a value, and give two keys one row. Validation accepts what Java's deserializers accept. */
+    private CharsetDecoder decoder() {
+        return UTF_8.newDecoder()
+                .onMalformedInput(form == Form.DISCARDED ? CodingErrorAction.REPLACE : CodingErrorAction.REPORT);
     }
 
     static String write(SchemaType type, Form form, int payloadBytes, Decoder decoder) {
@@ -91,7 +106,9 @@ public final class JsonOutput {
                 decoder.decode(output);
             }
         } catch (IOException e) {
-            String cause = e instanceof JsonProcessingException json ? JsonText.describe(json) : e.getMessage();
+            String cause = e instanceof JsonProcessingException json
+                    ? JsonText.describe(json)
+                    : e instanceof CharacterCodingException ? "A string is not UTF-8." : e.getMessage();
             throw new UndecodableRecordException(
                     Limits.abbreviate("The record cannot be decoded as " + type + ": " + cause), e);
         }

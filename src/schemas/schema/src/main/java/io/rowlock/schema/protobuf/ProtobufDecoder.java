@@ -258,9 +258,9 @@ final class ProtobufDecoder {
     }
 
     /** Formats a value of a type that can be the key of a map. */
-    private static String scalar(FieldDescriptor field, Object raw) {
+    private String scalar(FieldDescriptor field, Object raw) throws IOException {
         if (raw instanceof ByteString string) {
-            return string.toStringUtf8();
+            return output.text(string.asReadOnlyByteBuffer());
         }
         long bits = ((Number) raw).longValue();
         return switch (field.getType()) {
