@@ -1,10 +1,13 @@
 package io.rowlock.store.metadata;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.agroal.api.AgroalDataSource;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
+import io.rowlock.broker.cluster.store.ConfigChange;
+import io.rowlock.broker.cluster.store.ConfigResource;
 import io.rowlock.broker.cluster.store.NewTopic;
 import io.rowlock.broker.cluster.store.NodeRegistration;
 import io.rowlock.testkit.wait.Wait;
@@ -70,10 +73,24 @@ class DrainPlanTest {
     }
 
     @Test
-    void aPartitionOnAllNodesStays() throws Exception {
+    void aPartitionOnAllNodesFailsThePlan() throws Exception {
         join(1, "a");
         join(2, "b");
         create(List.of(List.of(1, 2)));
-        assertThat(TestDatabase.ask(dataSource, PLAN)).isEqualTo("null");
+        assertThatThrownBy(() -> TestDatabase.ask(dataSource, PLAN))
+                .hasMessageContaining("No node can take the replica of t-0 from node 1");
+    }
+
+    @Test
+    void cordonedAndRetiringNodesGetNothing() throws Exception {
+        for (int id = 1; id <= 4; id++) {
+            join(id, "a");
+        }
+        create(List.of(List.of(1), List.of(4)));
+        Wait.result(store.alterConfigs(List.of(new ConfigChange(
+                new ConfigResource.AllNodes(),
+                (current, overrides) -> new ConfigChange.Decision.Replace(
+                        Map.of("cordoned.node.ids", "1, 2", "retiring.node.ids", "3"))))));
+        assertThat(TestDatabase.ask(dataSource, PLAN)).isEqualTo("[4]");
     }
 }

@@ -11,7 +11,9 @@ BEGIN
     SELECT array_agg(node_id ORDER BY node_id), array_agg(replicas ORDER BY node_id)
     INTO heirs, loads
     FROM rowlock.v_leaders
-    WHERE state = 'ACTIVE' AND node_id <> leaving;
+    WHERE state = 'ACTIVE' AND node_id <> leaving AND node_id <> ALL (ARRAY(
+        SELECT listed.id[1]::integer FROM rowlock.config AS c, regexp_matches(c.value, '[0-9]+', 'g') AS listed (id)
+        WHERE c.kind = 'broker' AND c.name = '' AND c.key IN ('cordoned.node.ids', 'retiring.node.ids')));
 
     FOR held IN
         SELECT t.name, p.partition_index, wanted.replicas, ARRAY(
@@ -38,7 +40,11 @@ BEGIN
         WHERE h.node_id <> ALL (held.replicas)
         ORDER BY coalesce(n.rack = ANY (held.racks), false), h.load, h.place
         LIMIT 1;
-        CONTINUE WHEN heir IS NULL;
+        IF heir IS NULL THEN
+            RAISE EXCEPTION 'No node can take the replica of %-% from node %: each other one has a replica, or is down or cordoned',
+                held.name, held.partition_index, leaving
+                USING ERRCODE = 'object_not_in_prerequisite_state', HINT = 'Add, start or uncordon a node, or lower the topic''s replication factor.';
+        END IF;
         loads[heir] := loads[heir] + 1;
         moves := moves || json_build_object(
             'topic', held.name,
