@@ -8,6 +8,7 @@ import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.rowlock.broker.access.acl.Acl;
 import io.rowlock.broker.access.acl.AclRules;
+import io.rowlock.broker.cluster.database.DatabaseDefinition;
 import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.feature.FeatureUpgrade;
 import io.rowlock.broker.cluster.feature.NodeFeatures;
@@ -149,6 +150,19 @@ class PostgresLeadershipTest extends BalancerContract {
             assertThat(rows.next()).isTrue();
             assertThat(rows.getString(1)).isEqualTo("TOPIC PREFIXED a,\"b User:c 10.0.0.0/8 READ DENY");
         }
+    }
+
+    @Test
+    void aViewShowsTheOwnerOfADeclaredDatabase() throws SQLException {
+        join(1);
+        Wait.result(store.updateEntries(entries -> {
+            new DatabaseDefinition("shop", "url", "nodes", "", "", List.of("a", "b"), "team", false, "secret")
+                    .storeIn(entries);
+            new DatabaseDefinition("manual", "url", "nodes", "", "", List.of(), "", false, "secret").storeIn(entries);
+            return true;
+        }));
+        assertThat(TestDatabase.ask(dataSource, "SELECT string_agg(concat_ws(' ', owner, kind, name), ',') FROM rowlock.v_declarations"))
+                .isEqualTo("team database shop");
     }
 
     @Override

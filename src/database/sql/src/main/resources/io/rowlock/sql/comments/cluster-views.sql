@@ -406,10 +406,10 @@ COMMENT ON COLUMN rowlock.v_delegation_tokens.renewable_until IS 'The latest pos
 COMMENT ON VIEW rowlock.v_declarations IS 'One row for each object that has an owner.';
 COMMENT ON COLUMN rowlock.v_declarations.owner IS 'The `--owner` of `rowlock apply`.';
 COMMENT ON COLUMN rowlock.v_declarations.revision IS 'The owner''s stored revision, or null.';
-COMMENT ON COLUMN rowlock.v_declarations.kind IS '`topic`, `subject`, `user`, `acl` or `quota`.';
+COMMENT ON COLUMN rowlock.v_declarations.kind IS '`topic`, `subject`, `user`, `acl`, `quota` or `database`.';
 COMMENT ON COLUMN rowlock.v_declarations.name IS 'The object. For an ACL its principal, and for a quota its entity.';
 COMMENT ON COLUMN rowlock.v_declarations.detail IS 'The rest of an ACL, or the kind of a quota. Otherwise null.';
-COMMENT ON COLUMN rowlock.v_declarations.owned_since IS 'When the owner got the object.';
+COMMENT ON COLUMN rowlock.v_declarations.owned_since IS 'When the owner got the object. For a database, its last change.';
 
 COMMENT ON COLUMN rowlock.v_positions.beyond_end IS
     'As in `v_lag`. Only in the cluster''s database, because an application database does not know the partition''s end.';
