@@ -3,6 +3,7 @@ package io.rowlock.systemtest.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.rowlock.embedded.EmbeddedBroker;
 import io.rowlock.systemtest.Clients;
 import io.rowlock.systemtest.process.CommandResult;
 import io.rowlock.systemtest.process.PostgresAccess;
@@ -10,6 +11,7 @@ import io.rowlock.systemtest.process.RowlockCluster;
 import io.rowlock.systemtest.process.RowlockProcess;
 import io.rowlock.systemtest.process.TestServers;
 import io.rowlock.testkit.tier.SafetyTier;
+import io.rowlock.testkit.wait.Wait;
 import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -104,21 +106,42 @@ class RestoreDrillTest {
             production.start();
             String topic = Clients.topic(production, "orders", 2, Map.of());
             Clients.fill(production, Clients.partitions(topic, 2), RECORDS);
-            BackupWait.awaitCurrent(production.postgres());
+            int sourcePort = linkToAFormerSource(production);
             String database = "jdbc:postgresql://127.0.0.1:" + attached.getLocalPort() + "/shop";
             production.set("quarkus.datasource.jdbc.url", database);
             List<String> command = new ArrayList<>(List.of("env", "ROWLOCK_OUTBOX_SOURCES_SHOP_URL=" + database));
             command.addAll(production.commandLine("restore", "--from", url, "--drill", directory.toString()));
 
-            assertThat(CommandResult.of(command, "", Duration.ofMinutes(10))
-                            .expectSuccess()
-                            .out())
-                    .containsPattern(topic + " +2 +" + 2 * RECORDS + "\n")
-                    .contains("No damage.", "The drill has passed.");
+            try (ServerSocket source = new ServerSocket(sourcePort, 1, InetAddress.getLoopbackAddress())) {
+                assertThat(CommandResult.of(command, "", Duration.ofMinutes(10))
+                                .expectSuccess()
+                                .out())
+                        .containsPattern(topic + " +2 +" + 2 * RECORDS + "\n")
+                        .contains("mirrored", "No damage.", "The drill has passed.");
 
-            attached.setSoTimeout(1);
-            assertThatThrownBy(attached::accept).isInstanceOf(SocketTimeoutException.class);
+                for (ServerSocket unused : List.of(attached, source)) {
+                    unused.setSoTimeout(1);
+                    assertThatThrownBy(unused::accept).isInstanceOf(SocketTimeoutException.class);
+                }
+            }
             assertThat(directory.toFile().list()).containsExactlyInAnyOrder("drill.lock", "node.log");
+        }
+    }
+
+    /** Stops the node after a backup with a link, and returns the port that the link's source had. */
+    private static int linkToAFormerSource(RowlockProcess node) throws Exception {
+        try (EmbeddedBroker source = EmbeddedBroker.start();
+                Admin admin = Clients.admin(node)) {
+            source.createTopic("mirrored", 1);
+            String line = "link create dr --topic mirrored --no-acls --source %s --bootstrap-server %s";
+            node.run(line.formatted(source.bootstrapServers(), node.bootstrap()).split(" "))
+                    .expectSuccess();
+            Wait.until(
+                    "the link has created its topic",
+                    () -> Clients.get(admin.listTopics().names()).contains("mirrored"));
+            BackupWait.awaitCurrent(node.postgres());
+            node.stop();
+            return source.port();
         }
     }
 
