@@ -74,7 +74,11 @@ record RestorePlan(Backup backup, RestoreOptions options) {
         Map<String, String> allNodes = new HashMap<>(metadata.brokerOverrides().allNodes());
         allNodes.putAll(addedSettings());
         return MetadataSnapshot.image(
-                metadata.clusterId(), 0, topics, metadata.brokerOverrides().withAllNodes(allNodes), options.isDrill() ? LinkDefinition.withoutSettings(metadata.entries()) : metadata.entries());
+                metadata.clusterId(),
+                0,
+                topics,
+                metadata.brokerOverrides().withAllNodes(allNodes),
+                options.isDrill() ? LinkDefinition.withoutSettings(metadata.entries()) : metadata.entries());
     }
 
     /** The dynamic settings that replace the original's static ones. */

@@ -165,7 +165,14 @@ final class RestoreCommand implements Callable<Integer> {
             run(
                     settings,
                     new RestoreOptions(
-                            cluster, manifest, limit, settings.nodeId(), nodes, ignoreDamage, settings.broker(), isWithinDrill));
+                            cluster,
+                            manifest,
+                            limit,
+                            settings.nodeId(),
+                            nodes,
+                            ignoreDamage,
+                            settings.broker(),
+                            isWithinDrill));
             return ExitCode.OK.code();
         } catch (BackupException e) {
             throw withExitCode(e);

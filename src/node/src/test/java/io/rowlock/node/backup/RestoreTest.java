@@ -132,8 +132,8 @@ class RestoreTest {
                         null, null, Instant.ofEpochSecond(3), 1, Set.of(), false, BrokerSettings.DEFAULTS, false)))
                 .contains("Backup: manifest 2 ");
         assertThatExceptionOfType(BackupException.class)
-                .isThrownBy(
-                        () -> preview(new RestoreOptions(null, 1L, null, 1, Set.of(), false, BrokerSettings.DEFAULTS, false)))
+                .isThrownBy(() ->
+                        preview(new RestoreOptions(null, 1L, null, 1, Set.of(), false, BrokerSettings.DEFAULTS, false)))
                 .withMessageContainingAll("no complete and readable backup with the manifest 1", "from 1", "to 4");
     }
 
@@ -151,8 +151,8 @@ class RestoreTest {
                 .withMessageContainingAll(
                         "--cluster", "original  manifest 1", "other  manifest 5, begun at 1970-01-01T00:01:00Z");
         assertThatExceptionOfType(BackupException.class)
-                .isThrownBy(() ->
-                        preview(new RestoreOptions("typo", null, null, 1, Set.of(), false, BrokerSettings.DEFAULTS, false)))
+                .isThrownBy(() -> preview(
+                        new RestoreOptions("typo", null, null, 1, Set.of(), false, BrokerSettings.DEFAULTS, false)))
                 .withMessageContaining("no backup of cluster typo");
         assertThat(preview(new RestoreOptions(
                         SampleBackup.CLUSTER, null, null, 1, Set.of(), false, BrokerSettings.DEFAULTS, false)))
@@ -262,9 +262,11 @@ class RestoreTest {
         sample.entries = MetadataEntries.of(Map.of(
                 "link", Map.of(List.of("dr"), List.of("running", "source", "bootstrap.servers", "127.0.0.1:1"))));
         sample.write(1, true);
-        RestoreOptions options = new RestoreOptions(null, null, null, 1, Set.of(), false, BrokerSettings.DEFAULTS, isDrill);
+        RestoreOptions options =
+                new RestoreOptions(null, null, null, 1, Set.of(), false, BrokerSettings.DEFAULTS, isDrill);
 
-        assertThat(LinkDefinition.in(new RestorePlan(sample.read(), options).image()).values())
+        assertThat(LinkDefinition.in(new RestorePlan(sample.read(), options).image())
+                        .values())
                 .singleElement()
                 .satisfies(link -> assertThat(link.settings()).hasSize(isDrill ? 0 : 1));
     }

@@ -161,7 +161,9 @@ class PostgresLeadershipTest extends BalancerContract {
             new DatabaseDefinition("manual", "url", "nodes", "", "", List.of(), "", false, "secret").storeIn(entries);
             return true;
         }));
-        assertThat(TestDatabase.ask(dataSource, "SELECT string_agg(concat_ws(' ', owner, kind, name), ',') FROM rowlock.v_declarations"))
+        assertThat(TestDatabase.ask(
+                        dataSource,
+                        "SELECT string_agg(concat_ws(' ', owner, kind, name), ',') FROM rowlock.v_declarations"))
                 .isEqualTo("team database shop");
     }
 

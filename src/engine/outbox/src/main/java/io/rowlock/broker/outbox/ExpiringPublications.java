@@ -45,7 +45,10 @@ final class ExpiringPublications {
             forgottenNanos = now;
         }
         Set<String> doubtful = new TreeSet<>();
-        rows.stream().map(OutboxRow::topic).filter(name -> !unpublished.contains(name)).forEach(doubtful::add);
+        rows.stream()
+                .map(OutboxRow::topic)
+                .filter(name -> !unpublished.contains(name))
+                .forEach(doubtful::add);
         doubtful.removeIf(name -> {
             TopicInfo topic = image.topic(name);
             return topic == null || !expires(environment.settings().apply(topic));

@@ -220,7 +220,8 @@ final class ParkedRetries {
             if (before.equals(ParkReason.TOPIC_EXPIRES.name()) && ExpiringPublications.expires(settings)) {
                 return ParkReason.TOPIC_EXPIRES;
             }
-            defect = new BatchEncoder(settings, 0, (short) 0, environment.clock().wallMillis()).check(row);
+            defect =
+                    new BatchEncoder(settings, 0, (short) 0, environment.clock().wallMillis()).check(row);
         }
         return defect == null ? null : defect.reason();
     }

@@ -181,8 +181,10 @@ class DatabaseDefaultsTest extends InboxFixture {
         send("guarded", 0, 1, "a=1");
         awaitRows("app.guarded", "a=1");
 
-        for (String change :
-                List.of("UPDATE app.guarded SET value = '2'", "INSERT INTO app.guarded VALUES ('b', '2')", "DELETE FROM app.guarded")) {
+        for (String change : List.of(
+                "UPDATE app.guarded SET value = '2'",
+                "INSERT INTO app.guarded VALUES ('b', '2')",
+                "DELETE FROM app.guarded")) {
             assertThatThrownBy(() -> shop.run(change)).hasMessageContaining("holds topic \"guarded\"");
         }
         shop.run("UPDATE app.guarded SET note = 'mine', value = value");

@@ -88,11 +88,13 @@ class PublishTest extends TableFixture {
                 SELECT rowlock.publish('%1$s', '%1$s'), rowlock.materialize('%1$s', '%1$s_copy')""".formatted(name));
 
         shop.await("SELECT reason FROM rowlock.v_outbox_parked WHERE topic = '" + name + "'", "TOPIC_EXPIRES");
-        assertThat(shop.query("SELECT key FROM " + name + "_copy WHERE value <> '0'")).isEmpty();
+        assertThat(shop.query("SELECT key FROM " + name + "_copy WHERE value <> '0'"))
+                .isEmpty();
         assertThat(cleanupPolicy(name)).isEqualTo("delete");
 
-        ConfigEntry remedy =
-                name.equals("used") ? new ConfigEntry("cleanup.policy", "compact") : new ConfigEntry("retention.ms", "-1");
+        ConfigEntry remedy = name.equals("used")
+                ? new ConfigEntry("cleanup.policy", "compact")
+                : new ConfigEntry("retention.ms", "-1");
         try (Admin admin = Clients.admin(broker::bootstrapServers)) {
             Clients.done(admin.incrementalAlterConfigs(Map.of(
                             new ConfigResource(ConfigResource.Type.TOPIC, name),

@@ -119,7 +119,8 @@ record Publications(Connection connection, Consumer<String> notices) {
     void setStaleKeys(String table, boolean hasAny) throws SQLException {
         execute(
                 "UPDATE rowlock.own_publication SET has_stale_keys = ?, copied_at = CASE WHEN copied_at IS NOT NULL"
-                        + " THEN pg_catalog.clock_timestamp() END WHERE source::oid = " + TABLE + "::oid RETURNING true",
+                        + " THEN pg_catalog.clock_timestamp() END WHERE source::oid = " + TABLE
+                        + "::oid RETURNING true",
                 hasAny,
                 table);
     }

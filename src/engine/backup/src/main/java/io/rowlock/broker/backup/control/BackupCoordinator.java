@@ -278,7 +278,8 @@ public final class BackupCoordinator {
 
                         DeletedRecords.remove(entries, deleted);
                         if (farAhead) {
-                            ManifestAdoption.keepUnknownPartitions(entries, now + node.config().retention().toMillis());
+                            ManifestAdoption.keepUnknownPartitions(
+                                    entries, now + node.config().retention().toMillis());
                         } else {
                             ManifestAdoption.update(entries, image, listed, unknown, now);
                         }

@@ -277,10 +277,14 @@ class ExactlyOnceListenerTest {
             assertBookedOnce(id, 4, "a", "b", "fails once", "z");
 
             // A promoted standby lacks the last commit.
-            jdbc.execute("UPDATE rowlock.consumer_position SET next_offset = 3 WHERE group_id = '%1$s'; DELETE FROM booked WHERE value = '%1$s z'"
-                    .formatted(id));
-            Wait.until("the idle partition repeats the lost record", () -> position(id).equals(List.of(4L)));
-            assertThat(jdbc.queryForList("SELECT value FROM booked WHERE value = ?", id + " z")).hasSize(1);
+            jdbc.execute(
+                    "UPDATE rowlock.consumer_position SET next_offset = 3 WHERE group_id = '%1$s'; DELETE FROM booked WHERE value = '%1$s z'"
+                            .formatted(id));
+            Wait.until(
+                    "the idle partition repeats the lost record",
+                    () -> position(id).equals(List.of(4L)));
+            assertThat(jdbc.queryForList("SELECT value FROM booked WHERE value = ?", id + " z"))
+                    .hasSize(1);
             container(id).stop();
         }
     }
