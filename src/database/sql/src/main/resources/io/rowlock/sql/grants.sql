@@ -9,7 +9,7 @@ DECLARE
         check_topic_name, close_inbox, consume_or_raise, dematerialize, discard_inbox_record, drop_inbox, grant_inbox, inbox_release, inbox_reserve,
         inbox_reserve_many, inbox_take_many, inbox_take_reserved, materialize, materialize_as_owner,
         publication_add, publication_backlog, publication_bind, publication_change, publication_check, publication_check_isolation, publication_check_key,
-        publication_close, publication_continue, publication_copy, publication_is_loop, publication_is_own,
+        publication_close, publication_columns, publication_continue, publication_copy, publication_is_loop, publication_is_own,
         publication_key_has_changed, publication_list, publication_lock, publication_missing_keys,
         publication_open, publication_prefix, publication_prune, publication_reject_truncate, publication_remove, publication_same_key, publication_set_role,
         publication_shape, publication_sql, publication_table, publication_triggers, publication_write, publish, publish_rows, unpublish,

@@ -62,6 +62,22 @@ BEGIN
 END
 $$;
 
+-- The present names of the listed columns, or null if all are published. The trigger rowlock_publish_columns follows them as the other follows
+-- the key. By its old name, a renamed column would leave the records, and a private column that takes that name would enter them.
+CREATE OR REPLACE FUNCTION rowlock.publication_columns(target regclass, listed text[]) RETURNS text[]
+LANGUAGE plpgsql STABLE SET search_path = pg_catalog, pg_temp SET plan_cache_mode = force_generic_plan AS $$
+BEGIN
+    IF cardinality(listed) = 0 THEN
+        RETURN NULL;
+    END IF;
+    -- DROP COLUMN ... CASCADE drops that trigger.
+    RETURN coalesce((
+        SELECT array_agg(attname::text COLLATE "default" ORDER BY attname::text COLLATE "default")
+        FROM pg_trigger JOIN pg_attribute ON attrelid = tgrelid AND attnum = ANY (tgattr)
+        WHERE tgrelid = target AND tgname = 'rowlock_publish_columns'), listed);
+END
+$$;
+
 CREATE OR REPLACE FUNCTION rowlock.publication_write(target regclass, topic text, record_keys text[], record_values text[]) RETURNS void
 LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp SET plan_cache_mode = force_generic_plan AS $$
 DECLARE
@@ -110,7 +126,7 @@ BEGIN
             USING ERRCODE = 'object_not_in_prerequisite_state', HINT = 'Publish the table again as its new owner.';
     END IF;
     PERFORM rowlock.publication_check_key(target, topic);
-    parts := rowlock.publication_sql(target, nullif(arguments[1:], '{}'));
+    parts := rowlock.publication_sql(target, rowlock.publication_columns(target, arguments[1:]));
     IF new_place IS NOT NULL THEN
         EXECUTE format('SELECT %s, %s, %s FROM %s AS r WHERE r.ctid = $3 AND %s', format(parts.key_of, '($1)'), format(parts.key_of, 'r'), parts.value,
             parts.source, CASE WHEN target = fired_on THEN 'true' ELSE rowlock.publication_same_key(parts.names, parts.operators, '($2)') END)

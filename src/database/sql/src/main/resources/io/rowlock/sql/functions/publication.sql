@@ -4,7 +4,7 @@ CREATE OR REPLACE FUNCTION rowlock.publication_triggers()
 RETURNS TABLE (source regclass, topic text, columns text[], publisher oid, is_enabled boolean)
 LANGUAGE sql STABLE SET search_path = pg_catalog, pg_temp AS $$
     -- Each argument ends with a zero byte. A trigger that was disabled and enabled again no longer fires always.
-    SELECT tgrelid, arguments[1], nullif(arguments[2:], '{}'), proowner,
+    SELECT tgrelid, arguments[1], rowlock.publication_columns(tgrelid, arguments[2:]), proowner,
         tgenabled = 'A' AND NOT EXISTS (SELECT FROM pg_trigger AS each WHERE each.tgfoid = t.tgfoid AND each.tgenabled IN ('D', 'R'))
     FROM pg_trigger AS t JOIN pg_proc AS p ON p.oid = tgfoid, LATERAL (
         SELECT array_agg(convert_from(substring(tgargs FROM start + 1 FOR stop - start), getdatabaseencoding()) ORDER BY stop) AS arguments
@@ -244,6 +244,10 @@ BEGIN
         CASE WHEN parts.is_deferrable THEN 'CONSTRAINT' END, target, CASE WHEN parts.is_deferrable THEN 'DEFERRABLE INITIALLY DEFERRED' END,
         routine, (SELECT string_agg(quote_literal(argument), ', ') FROM unnest(topic || wanted) AS argument));
     EXECUTE format('CREATE TRIGGER rowlock_publish_key AFTER UPDATE OF %s ON %s WHEN (false) EXECUTE FUNCTION %s()', key_list, target, routine);
+    IF wanted IS NOT NULL THEN
+        EXECUTE format('CREATE TRIGGER rowlock_publish_columns AFTER UPDATE OF %s ON %s WHEN (false) EXECUTE FUNCTION %s()',
+            (SELECT string_agg(quote_ident(name), ', ') FROM unnest(wanted) AS name), target, routine);
+    END IF;
     IF t.relkind = 'p' THEN
         -- Partitions do not inherit a trigger on TRUNCATE. A foreign key protects them all, also later ones, and CASCADE reaches its table's trigger.
         guarded := prefix || 'forbids_truncate';

@@ -294,6 +294,25 @@ class PublishTest extends TableFixture {
     }
 
     @Test
+    void theListOfColumnsFollowsRenames() throws SQLException {
+        crm.run(
+                "CREATE TABLE staff (id integer PRIMARY KEY, name text, salary text)",
+                "SELECT rowlock.publish('staff', 'staff', '{id,name}')",
+                "ALTER TABLE staff RENAME name TO full_name",
+                "ALTER TABLE staff RENAME salary TO name",
+                "INSERT INTO staff VALUES (1, 'Ada', 'private')");
+        assertThat(latest("staff")).containsExactly("1={\"id\":1,\"full_name\":\"Ada\"}");
+        crm.run("SELECT rowlock.publish('staff', 'staff')");
+        assertThat(status("staff", "columns, state, problem")).isEqualTo("{full_name,id} copied");
+        assertThat(latest("staff")).containsExactly("1={\"id\":1,\"full_name\":\"Ada\"}");
+
+        String retype = "ALTER TABLE staff ALTER full_name TYPE varchar(80)";
+        assertThatThrownBy(() -> crm.run(retype)).hasMessageContaining("rowlock_publish_columns");
+        crm.run("SELECT rowlock.unpublish('staff'); " + retype + "; SELECT rowlock.publish('staff', 'staff', '{id,full_name}')");
+        assertThat(status("staff", "state, problem")).isEqualTo("copied");
+    }
+
+    @Test
     void aTriggerThatWasDisabledForAWhileLeavesAProblem() throws SQLException {
         publish("paused", "id integer PRIMARY KEY", "(1), (2)");
         crm.run("ALTER TABLE paused DISABLE TRIGGER USER; DELETE FROM paused; ALTER TABLE paused ENABLE TRIGGER USER");
