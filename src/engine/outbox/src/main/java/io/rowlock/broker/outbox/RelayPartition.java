@@ -5,7 +5,6 @@ import io.rowlock.broker.outbox.source.LogPosition;
 import io.rowlock.broker.outbox.source.OutboxChanges;
 import io.rowlock.broker.outbox.source.OutboxRow;
 import io.rowlock.broker.outbox.source.ParkReason;
-import io.rowlock.broker.outbox.source.ParkedRow;
 import io.rowlock.broker.outbox.source.StoredBatch;
 import io.rowlock.ports.Backoff;
 import io.rowlock.protocol.ErrorCode;
@@ -22,6 +21,9 @@ import org.jspecify.annotations.Nullable;
 final class RelayPartition {
     /** A leader waits this long for replication before it responds. A partition that needs longer is served in the background. */
     static final Duration APPEND_WAIT = Duration.ofMillis(100);
+
+    /** Why a batch is given up. Its rows still hold back their keys, because the topic may be restored without them. */
+    static final String TOPIC_DELETED = "its topic was deleted";
 
     /** An older position is still correct, but makes the leader search more of other producers' data. */
     private static final Duration POSITION_AGE_MAX = Duration.ofSeconds(1);
@@ -201,7 +203,7 @@ final class RelayPartition {
             return 0;
         }
         if (!exists && (state == State.NEW || state == State.SENT)) {
-            giveUp(ParkedRow.TOPIC_DELETED);
+            giveUp(TOPIC_DELETED);
         }
         if (state == State.OUTCOME_UNKNOWN) {
             String message = "The record may have been written, but " + problem;

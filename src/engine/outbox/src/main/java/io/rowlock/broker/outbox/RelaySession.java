@@ -153,7 +153,7 @@ final class RelaySession {
         RelayPartition relayPartition = relayPartitions.get(batch.partition());
         relayPartition.resume(batch, new byte[0], now);
         if (topic == null || batch.rows().isEmpty()) {
-            relayPartition.giveUp(ParkedRow.TOPIC_DELETED);
+            relayPartition.giveUp(RelayPartition.TOPIC_DELETED);
             return;
         }
         for (OutboxRow row : batch.rows()) {

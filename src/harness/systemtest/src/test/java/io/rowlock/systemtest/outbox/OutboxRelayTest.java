@@ -82,22 +82,24 @@ class OutboxRelayTest {
             assertThat(database.query("SELECT pg_terminate_backend(pid, 60000)" + waiting))
                     .containsExactly("t");
         }
-        database.awaitEmpty();
     }
 
     @Test
-    void parksAnUnconfirmedBatchOfADeletedTopicAndServesItsSuccessor() throws SQLException {
+    void parksAnUnconfirmedBatchOfADeletedTopicAndHoldsBackOnlyItsKeys() throws SQLException {
         OutboxDatabase database = OutboxDatabase.create(postgres.access(), "deleted");
         broker.createTopic("deleted", 1);
         database.run("SELECT rowlock.produce('deleted', 'k', 'old')");
         whileUnconfirmed(database, () -> {
             Clients.done(admin.deleteTopics(List.of("deleted")).all());
             broker.createTopic("deleted", 1);
-            database.run("SELECT rowlock.produce('deleted', 'k', 'new')");
+            database.run("SELECT rowlock.produce('deleted', 'k', 'new')", "SELECT rowlock.produce('deleted', 'free', 'other')");
         });
-        assertThat(values("deleted")).containsExactly("new");
+        Wait.await("the other key is relayed").until(() -> values("deleted"), List.of("other")::equals);
         assertThat(database.query("SELECT reason || ': ' || message FROM rowlock.v_outbox_parked"))
                 .containsExactly("OUTCOME_UNKNOWN: The record may have been written, but its topic was deleted");
+
+        database.own("SELECT rowlock.retry_parked(id) FROM rowlock.v_outbox_parked");
+        Wait.await("the key continues in order").until(() -> values("deleted"), List.of("other", "old", "new")::equals);
     }
 
     @Test
@@ -138,6 +140,7 @@ class OutboxRelayTest {
                                 Map.of(new ConfigResource(ConfigResource.Type.TOPIC, "validated"), List.of(rule)))
                         .all()));
 
+        database.awaitEmpty();
         assertThat(values("validated")).containsExactly("old");
         assertThat(database.query("SELECT message FROM rowlock.v_outbox_parked"))
                 .isEmpty();
@@ -160,6 +163,7 @@ class OutboxRelayTest {
                 });
             }
         });
+        database.awaitEmpty();
         assertThat(values("compacted")).containsOnly("n");
         assertThat(database.query("SELECT id FROM rowlock.v_outbox_parked")).isEmpty();
         database.run("SELECT rowlock.produce('compacted', 'k', 'last')");

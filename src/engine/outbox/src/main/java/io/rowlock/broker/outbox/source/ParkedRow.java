@@ -27,9 +27,6 @@ public record ParkedRow(
     /** Ends the message of a row that the relay does not retry, because its key may have a newer value already. */
     public static final String OVERTAKEN = ". Later rows may have overtaken it, so retry or discard it yourself";
 
-    /** The cause of an unknown outcome after which no order remains to be kept. */
-    public static final String TOPIC_DELETED = "its topic was deleted";
-
     /** Whether the cause concerns each row of a topic. */
     public static boolean concernsTopic(String reason) {
         return reason.equals(ParkReason.DENIED.name())
@@ -65,7 +62,6 @@ public record ParkedRow(
 
     /** Whether later rows of its key wait for it. Without a key, these are the rows that name the same partition and have no key. */
     public boolean holdsKey() {
-        return (keyHash != null || partition != null)
-                && !(reason.equals(ParkReason.OUTCOME_UNKNOWN.name()) && message.contains(TOPIC_DELETED));
+        return keyHash != null || partition != null;
     }
 }
