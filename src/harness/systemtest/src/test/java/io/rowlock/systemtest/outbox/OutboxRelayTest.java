@@ -92,7 +92,9 @@ class OutboxRelayTest {
         whileUnconfirmed(database, () -> {
             Clients.done(admin.deleteTopics(List.of("deleted")).all());
             broker.createTopic("deleted", 1);
-            database.run("SELECT rowlock.produce('deleted', 'k', 'new')", "SELECT rowlock.produce('deleted', 'free', 'other')");
+            database.run(
+                    "SELECT rowlock.produce('deleted', 'k', 'new')",
+                    "SELECT rowlock.produce('deleted', 'free', 'other')");
         });
         Wait.await("the other key is relayed").until(() -> values("deleted"), List.of("other")::equals);
         assertThat(database.query("SELECT reason || ': ' || message FROM rowlock.v_outbox_parked"))

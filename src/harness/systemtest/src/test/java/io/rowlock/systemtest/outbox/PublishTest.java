@@ -308,7 +308,8 @@ class PublishTest extends TableFixture {
 
         String retype = "ALTER TABLE staff ALTER full_name TYPE varchar(80)";
         assertThatThrownBy(() -> crm.run(retype)).hasMessageContaining("rowlock_publish_columns");
-        crm.run("SELECT rowlock.unpublish('staff'); " + retype + "; SELECT rowlock.publish('staff', 'staff', '{id,full_name}')");
+        crm.run("SELECT rowlock.unpublish('staff'); " + retype
+                + "; SELECT rowlock.publish('staff', 'staff', '{id,full_name}')");
         assertThat(status("staff", "state, problem")).isEqualTo("copied");
     }
 
