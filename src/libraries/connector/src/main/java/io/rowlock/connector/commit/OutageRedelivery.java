@@ -40,7 +40,7 @@ public final class OutageRedelivery implements Redelivery, RebalanceListener {
     public boolean takesOver(IncomingRecord record, Throwable reason) {
         Blockage blockage = blockages.get(record.topicPartition());
         return SqlFailures.isTransient(
-                        reason, blockage == null || blockage.offset() != record.offset() ? 0 : blockage.ownFailures());
+                reason, blockage == null || blockage.offset() != record.offset() ? 0 : blockage.ownFailures());
     }
 
     @Override

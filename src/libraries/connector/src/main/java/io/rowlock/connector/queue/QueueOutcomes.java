@@ -81,8 +81,7 @@ final class QueueOutcomes {
                     batch.stream().filter(inProcess::contains).limit(2).count() > 1;
             // A lasting outage can be that of one record's database, for which the rest of its batch must not wait.
             boolean splitsAnyway = isShared && before != null && before.isLasting();
-            if (isStopping()
-                    || (!splitsAnyway && SqlFailures.isTransient(reason, earlierAttempts))) {
+            if (isStopping() || (!splitsAnyway && SqlFailures.isTransient(reason, earlierAttempts))) {
                 waitForOutage(take(batch, reason), before, reason);
             } else if (isShared) {
                 outages.remove(acquired);

@@ -18,8 +18,10 @@ class RegistryOutageTest {
     @Test
     void anUnreachableServerIsTransientOnlyForASerde() {
         Exception refused = new ConnectException("Connection refused");
-        assertThat(SqlFailures.isTransient(new IllegalStateException(new SerializationException(refused)))).isTrue();
+        assertThat(SqlFailures.isTransient(new IllegalStateException(new SerializationException(refused))))
+                .isTrue();
         assertThat(SqlFailures.isTransient(new IllegalStateException(refused))).isFalse();
-        assertThat(SqlFailures.isTransient(new SerializationException(new IllegalArgumentException()))).isFalse();
+        assertThat(SqlFailures.isTransient(new SerializationException(new IllegalArgumentException())))
+                .isFalse();
     }
 }
