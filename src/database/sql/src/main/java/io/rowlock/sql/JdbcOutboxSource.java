@@ -19,6 +19,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import io.rowlock.broker.outbox.source.LogStart;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
@@ -50,6 +51,8 @@ public final class JdbcOutboxSource implements OutboxSource {
 
     /** This revision has {@code outbox_poll_read}, {@code outbox_read_others} and {@code follow_roles}, which release 1.2.0 lacks. */
     private static final int LATEST_SQL_REVISION = 5;
+
+    private static final int REWIND_SQL_REVISION = 7;
 
     private static final String CURSOR = "nullif(?::text, '')::rowlock.outbox_cursor";
     private static final String LANE_STARTS =
@@ -384,6 +387,20 @@ public final class JdbcOutboxSource implements OutboxSource {
     public CompletionStage<List<ConsumerProgress>> progress(String name, List<TopicInfo> topics) {
         return connections.call(
                 connection -> new ProgressQuery(connections, connection, name).read(topics, isAttached));
+    }
+
+    @Override
+    public CompletionStage<Void> storeLogStarts(List<LogStart> starts) {
+        Object[] columns = {
+            starts.stream().map(LogStart::topic).toArray(String[]::new),
+            starts.stream().mapToInt(LogStart::partition).toArray(),
+            starts.stream().mapToLong(LogStart::offset).toArray()
+        };
+        return connections
+                .call(connection -> new SqlRevision(connections, connection).require() < REWIND_SQL_REVISION
+                        ? List.of()
+                        : query(connection, "SELECT rowlock.replay_store_starts(?, ?, ?)", row -> true, columns))
+                .thenAccept(rows -> {});
     }
 
     @Override

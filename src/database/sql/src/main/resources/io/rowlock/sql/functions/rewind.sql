@@ -87,8 +87,8 @@ BEGIN
 END
 $$;
 
--- A consumer calls it every few seconds, to notice a rewind of an idle partition. It reports the first offsets of its partitions, which an
--- application's database cannot know otherwise. It waits for no rewind, and writes only what has changed.
+-- A consumer calls it every few seconds, to notice a rewind of an idle partition. It reports the first offsets of its partitions, which it
+-- learns sooner than the nodes store them. It waits for no rewind, and writes only what has changed.
 CREATE OR REPLACE FUNCTION rowlock.replay_poll("group" text, topic text, partitions integer[], log_starts bigint[])
 RETURNS TABLE (partition integer, next_offset bigint)
 LANGUAGE plpgsql SECURITY DEFINER SET search_path = pg_catalog, pg_temp AS $$
@@ -104,6 +104,17 @@ BEGIN
         WHERE (r.group_id, r.topic, r.partition) = ($1, $2, p.partition) AND r.partition = ANY ($3) AND r.is_running AND p.next_offset >= r.end_offset;
     END IF;
     RETURN QUERY SELECT p.partition, p.next_offset FROM rowlock.position_list($1, $2) AS p WHERE p.partition = ANY ($3);
+END
+$$;
+
+-- The nodes call it after each survey of the consumers, so that a rewind knows of deleted records even if no consumer runs.
+CREATE OR REPLACE FUNCTION rowlock.replay_store_starts(topics text[], partitions integer[], log_starts bigint[]) RETURNS void
+LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp SET lock_timeout = '1s' SET jit = off AS $$
+BEGIN
+    INSERT INTO rowlock.partition_start
+    SELECT s.* FROM unnest($1, $2, $3) AS s (topic, partition, log_start) LEFT JOIN rowlock.partition_start AS known USING (topic, partition)
+    WHERE s.log_start <> coalesce(known.log_start, 0) ORDER BY 1, 2
+    ON CONFLICT (topic, partition) DO UPDATE SET log_start = excluded.log_start;
 END
 $$;
 
@@ -151,7 +162,8 @@ CREATE OR REPLACE FUNCTION rowlock.rewind_partition(
     wanted_group text, wanted_topic text, wanted_partition integer, former_offset bigint, send_again boolean, allow_partial boolean)
 RETURNS bigint LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp AS $$
 DECLARE
-    first_offset bigint := coalesce((SELECT log_start FROM rowlock.position_replay WHERE (group_id, topic, partition) = ($1, $2, $3)), 0);
+    first_offset bigint := greatest(0, (SELECT log_start FROM rowlock.position_replay WHERE (group_id, topic, partition) = ($1, $2, $3)),
+        (SELECT log_start FROM rowlock.partition_start WHERE (topic, partition) = ($2, $3)));
 BEGIN
     IF to_regclass('rowlock.cluster') IS NOT NULL THEN
         first_offset := greatest(first_offset, (

@@ -25,3 +25,6 @@ CREATE TABLE IF NOT EXISTS rowlock.position_failure (
     awaits_replay boolean NOT NULL,
     PRIMARY KEY (group_id, topic, partition, record_offset)
 );
+
+-- The first offsets of the partitions that positions or inboxes refer to, as the nodes have last reported them. A missing row means 0.
+CREATE TABLE IF NOT EXISTS rowlock.partition_start (topic text, partition integer, log_start bigint NOT NULL, PRIMARY KEY (topic, partition));

@@ -23,6 +23,8 @@ import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.concurrent.ConcurrentHashMap;
+import io.rowlock.broker.outbox.source.LogStart;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -111,6 +113,7 @@ public final class ConsumerMonitor {
                 : Duration.ofNanos(beganNanos - lastSurveyNanos).toMillis();
         private final List<Assessment.Result> found = new ArrayList<>();
         private final Map<String, String> unreadDatabases = new TreeMap<>();
+        private final Map<String, String> unwrittenDatabases = new ConcurrentHashMap<>();
         private final Set<UUID> unreadTopics = new HashSet<>();
         private long storeNanos;
 
@@ -147,7 +150,16 @@ public final class ConsumerMonitor {
             storeNanos += findings.storeNanos();
             return ConsumerLosses.report(metadata, losses)
                     .thenCompose(reported -> save(changed, List.copyOf(removed.keySet())))
-                    .thenApply(saved -> true);
+                    .thenCompose(saved -> Stages.forEach(
+                            findings.logStarts().entrySet(), each -> storeLogStarts(each.getKey(), each.getValue())))
+                    .thenApply(stored -> true);
+        }
+
+        private CompletionStage<Boolean> storeLogStarts(String database, List<LogStart> starts) {
+            return survey.reader().storeLogStarts(database, starts).thenApply(problem -> {
+                problem.ifPresent(reason -> unwrittenDatabases.put(database, reason));
+                return problem.isEmpty();
+            });
         }
 
         private CompletionStage<Void> save(List<ConsumerStatus> changed, List<ConsumerId> removed) {
@@ -187,11 +199,13 @@ public final class ConsumerMonitor {
             lastSurveyNanos = beganNanos;
             pause = Duration.ofNanos(
                     Math.max(INTERVAL.toNanos(), Math.min(PAUSE_MAX.toNanos(), PAUSE_FACTOR * storeNanos)));
-            unreadDatabases.keySet().removeIf(survey.reader()::isReportedAsFailing);
-            if (unreadDatabases.isEmpty()) {
+            Map<String, String> failed = new TreeMap<>(unwrittenDatabases);
+            failed.putAll(unreadDatabases);
+            failed.keySet().removeIf(survey.reader()::isReportedAsFailing);
+            if (failed.isEmpty()) {
                 outage.succeeded();
             } else {
-                outage.failed(ProgressReader.failureOf(unreadDatabases));
+                outage.failed(ProgressReader.failureOf(failed));
             }
         }
     }

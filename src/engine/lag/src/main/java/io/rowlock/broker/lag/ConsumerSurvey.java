@@ -28,6 +28,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import io.rowlock.broker.outbox.source.LogStart;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -58,6 +59,7 @@ public record ConsumerSurvey(
      * @param previous the stored statuses
      * @param unreadDatabases why each has not responded. Its consumers keep their previous statuses
      * @param unreadTopics those whose consumers have too many offsets, and are missing
+     * @param logStarts by database, those of the topics that it can rewind
      * @param storeNanos how long the cluster's database has taken
      */
     record Findings(
@@ -65,6 +67,7 @@ public record ConsumerSurvey(
             List<Assessment.Result> consumers,
             Map<String, String> unreadDatabases,
             Set<UUID> unreadTopics,
+            Map<String, List<LogStart>> logStarts,
             long storeNanos) {
         /** Drops what grows with the number of partitions. */
         Findings withSumsOnly() {
@@ -76,6 +79,7 @@ public record ConsumerSurvey(
                             .toList(),
                     unreadDatabases,
                     unreadTopics,
+                    Map.of(),
                     storeNanos);
         }
     }
@@ -208,7 +212,28 @@ public record ConsumerSurvey(
                     results,
                     reading.unreadDatabases(),
                     reading.unreadTopics(),
+                    logStarts(reading, after),
                     storeNanos + reading.storeNanos());
+        }
+
+        private Map<String, List<LogStart>> logStarts(
+                ProgressReader.Reading reading, Map<PartitionId, PartitionInspection> after) {
+            Map<String, List<LogStart>> byDatabase = new TreeMap<>();
+            reading.consumers().stream()
+                    .map(ConsumerProgress::id)
+                    .filter(id -> id.kind() == ConsumerKind.POSITION || id.kind() == ConsumerKind.INBOX)
+                    .filter(id -> !reading.unreadDatabases().containsKey(id.database()))
+                    .map(id -> Map.entry(id.database(), id.topicId()))
+                    .distinct()
+                    .forEach(each -> {
+                        TopicInfo topic = topic(each.getValue());
+                        partitionsOf(topic, after)
+                                .after()
+                                .forEach((index, found) -> byDatabase
+                                        .computeIfAbsent(each.getKey(), any -> new ArrayList<>())
+                                        .add(new LogStart(topic.name(), index, found.partition().logStartOffset())));
+                    });
+            return byDatabase;
         }
 
         private Assessment.Partitions partitionsOf(TopicInfo topic, Map<PartitionId, PartitionInspection> after) {

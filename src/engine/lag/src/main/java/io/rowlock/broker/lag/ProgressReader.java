@@ -19,6 +19,9 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import io.rowlock.broker.outbox.source.LogStart;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -39,6 +42,7 @@ public final class ProgressReader {
 
     private static final System.Logger LOG = System.getLogger(ProgressReader.class.getName());
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
+    private static final String NO_RESPONSE = "it has not responded in time";
 
     private static final Duration OVERSIZED_PAUSE = Duration.ofMinutes(1);
 
@@ -113,10 +117,10 @@ public final class ProgressReader {
             this.consumers = consumers;
         }
 
-        CompletionStage<List<ConsumerProgress>> progress(List<TopicInfo> topics) {
-            CompletionStage<List<ConsumerProgress>> result = calls.incrementAndGet() > CALLS_MAX
+        <T> CompletionStage<T> call(Supplier<CompletionStage<T>> query) {
+            CompletionStage<T> result = calls.incrementAndGet() > CALLS_MAX
                     ? CompletableFuture.failedFuture(new TimeoutException("earlier queries are still waiting"))
-                    : Stages.call(() -> consumers.progress(topics));
+                    : Stages.call(query);
             return result.whenComplete((found, failure) -> calls.decrementAndGet());
         }
     }
@@ -147,6 +151,20 @@ public final class ProgressReader {
     boolean isReportedAsFailing(String database) {
         Source source = sources.get(database);
         return source != null && source.consumers.isFailing();
+    }
+
+    /** Never fails. Returns why the database has not stored them, if it has not. */
+    CompletionStage<Optional<String>> storeLogStarts(String database, List<LogStart> starts) {
+        Source source = sources.get(database);
+        if (source == null) {
+            return CompletableFuture.completedFuture(Optional.empty());
+        }
+        return Stages.limit(
+                source.call(() -> source.consumers.storeLogStarts(starts))
+                        .handle((stored, failure) -> Optional.ofNullable(failure).map(OutageLogger::reason)),
+                scheduler,
+                TIMEOUT,
+                () -> Optional.of(NO_RESPONSE));
     }
 
     /** Divides topics into the lists that {@link #read} accepts. */
@@ -225,7 +243,7 @@ public final class ProgressReader {
             return List.of();
         };
         return Stages.limit(
-                        source.progress(topics), scheduler, TIMEOUT, () -> failed.apply("it has not responded in time"))
+                        source.call(() -> source.consumers.progress(topics)), scheduler, TIMEOUT, () -> failed.apply(NO_RESPONSE))
                 .exceptionallyCompose(failure -> hasTooManyOffsets(failure)
                         ? CompletableFuture.failedFuture(failure)
                         : CompletableFuture.completedFuture(failed.apply(OutageLogger.reason(failure))));

@@ -19,6 +19,7 @@ import io.rowlock.ports.async.OutageLogger;
 import io.rowlock.ports.async.Stages;
 import java.time.Duration;
 import java.util.List;
+import io.rowlock.broker.outbox.source.LogStart;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -260,6 +261,11 @@ public final class OutboxRelay implements DatabaseConsumers {
     @Override
     public CompletionStage<List<ConsumerProgress>> progress(List<TopicInfo> topics) {
         return query(() -> source.progress(name, topics));
+    }
+
+    @Override
+    public CompletionStage<Void> storeLogStarts(List<LogStart> starts) {
+        return query(() -> source.storeLogStarts(starts));
     }
 
     /** The first attempt fails if the database has restarted since the connection's last use. */

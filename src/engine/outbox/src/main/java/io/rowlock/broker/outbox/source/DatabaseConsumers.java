@@ -17,6 +17,9 @@ public interface DatabaseConsumers {
     /** See {@link OutboxSource#progress}. */
     CompletionStage<List<ConsumerProgress>> progress(List<TopicInfo> topics);
 
+    /** See {@link OutboxSource#storeLogStarts}. */
+    CompletionStage<Void> storeLogStarts(List<LogStart> starts);
+
     /** Whether the database cannot be used now, which another part of the node reports. */
     boolean isFailing();
 
@@ -30,6 +33,11 @@ public interface DatabaseConsumers {
 
         @Override
         public CompletionStage<List<ConsumerProgress>> progress(List<TopicInfo> topics) {
+            return CompletableFuture.failedFuture(new IOException(reason));
+        }
+
+        @Override
+        public CompletionStage<Void> storeLogStarts(List<LogStart> starts) {
             return CompletableFuture.failedFuture(new IOException(reason));
         }
 

@@ -126,6 +126,11 @@ public interface OutboxSource {
      */
     CompletionStage<List<ConsumerProgress>> progress(String name, List<TopicInfo> topics);
 
+    /** Stores what {@code rowlock.rewind} must know about deleted records. It may be called like {@link #consumersOf}. */
+    default CompletionStage<Void> storeLogStarts(List<LogStart> starts) {
+        return CompletableFuture.completedFuture(null);
+    }
+
     /** Returns those of the topics for which a published table has rows in the outbox. It may be called like {@link #consumersOf}, and completes on the calling thread. */
     default CompletionStage<Set<String>> publishedTopics(Set<String> topics) {
         return CompletableFuture.completedFuture(Set.of());

@@ -1,0 +1,4 @@
+package io.rowlock.broker.outbox.source;
+
+/** The first offset that a partition still has. */
+public record LogStart(String topic, int partition, long offset) {}
