@@ -48,6 +48,7 @@ public final class InstallScript {
             "publication-records",
             "publication",
             "rewind",
+            "rewind-cancel",
             "dropped");
 
     /** Replacing a view waits for each open transaction that has used it, such as that of pg_dump. A later part that changes one does so once. */

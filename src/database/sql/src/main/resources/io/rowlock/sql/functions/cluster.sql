@@ -235,7 +235,7 @@ BEGIN
         reset_version = stored.reset_version, ordinary_reset_at = greatest(p.ordinary_reset_at, stored.reset_at),
         updated_at = clock_timestamp()
     WHERE (p.group_id, p.topic_id, p.partition_index) = ("group", source.id, partition);
-    RETURN true;
+    RETURN rowlock.replay_note_record("group", topic, partition, "offset");
 END
 $$;
 

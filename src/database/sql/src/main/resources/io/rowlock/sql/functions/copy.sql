@@ -17,7 +17,7 @@ BEGIN
     END IF;
     TRUNCATE rowlock.outbox, rowlock.outbox_batch, rowlock.outbox_parked, rowlock.outbox_relay, rowlock.scheduled, rowlock.consumer_position,
         rowlock.outbox_origin, rowlock.outbox_identity, rowlock.group_owner, rowlock.position_move, rowlock.position_fence, rowlock.position_replay,
-        rowlock.position_failure, rowlock.partition_start,
+        rowlock.position_failure, rowlock.partition_start, rowlock.cancel_result,
         rowlock.inbox_record, rowlock.sink, rowlock.publication, rowlock.publication_skip CASCADE;
 END
 $$;
@@ -71,7 +71,8 @@ $$;
 -- A move by logical replication leaves the sequence behind. A TRUNCATE of the sinks leaves the records and fences of their inboxes.
 DO $$
 BEGIN
-    PERFORM rowlock.advance_ids(greatest((SELECT pg_catalog.max(id) FROM rowlock.outbox), (SELECT pg_catalog.max(number) FROM rowlock.scheduled)));
+    PERFORM rowlock.advance_ids(greatest((SELECT pg_catalog.max(id) FROM rowlock.outbox), (SELECT pg_catalog.max(number) FROM rowlock.scheduled),
+        (SELECT pg_catalog.max(number) FROM rowlock.cancel_result)));
     PERFORM rowlock.follow_roles();
     DELETE FROM rowlock.inbox_record WHERE sink_id NOT IN (SELECT id FROM rowlock.sink);
     DELETE FROM rowlock.position_fence AS f WHERE NOT EXISTS (SELECT FROM rowlock.inbox WHERE from_group = f.group_id AND topic = f.topic);

@@ -223,6 +223,7 @@ BEGIN
             RETURN false;
         END IF;
     END IF;
+    PERFORM rowlock.replay_note_further_record();
     WITH taken AS (
         DELETE FROM rowlock.inbox_record AS r
         WHERE r.id = ANY (ids) AND (r.sink_id = wanted_id AND r.is_reserved AND r.attempts = 0

@@ -23,7 +23,7 @@ BEGIN
         AND NOT EXISTS (SELECT FROM rowlock.role_group) AND (session_user = current_user OR EXISTS (
             SELECT FROM rowlock.group_owner AS o WHERE o.group_id = "group" AND o.role_name IN (session_user::text COLLATE "default", current_setting('role'))));
     IF FOUND THEN
-        RETURN true;
+        RETURN rowlock.replay_note_record("group", topic, partition, "offset");
     END IF;
     label := format('group "%s" in %s-%s', "group", topic, partition);
     PERFORM rowlock.position_check_key("group", topic, partition), rowlock.position_use_group("group");
@@ -46,7 +46,7 @@ BEGIN
     SET next_offset = "offset" + 1, topic_id = coalesce(consume.topic_id, p.topic_id), leader_epoch = record_epoch,
         version = p.version + 1, updated_at = clock_timestamp()
     WHERE p.group_id = "group" AND p.topic = consume.topic AND p.partition_index = partition;
-    RETURN true;
+    RETURN rowlock.replay_note_record("group", topic, partition, "offset");
 END
 $$;
 COMMENT ON FUNCTION rowlock.consume IS 'Advances a group''s position past a record. False if the record was already processed';

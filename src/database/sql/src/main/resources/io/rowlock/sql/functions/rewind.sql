@@ -55,6 +55,9 @@ DECLARE
     failure rowlock.position_failure;
 BEGIN
     PERFORM pg_advisory_xact_lock_shared(rowlock.position_lock_key($1, $2));
+    -- A replay delivers the original, so the results of rowlock.cancel belong to that.
+    PERFORM set_config('rowlock.record', '', true);
+    PERFORM rowlock.replay_note_record($1, $2, $3, $4);
     -- A copy's headers can name any topic, and a missing right on that one must not stop the consumer.
     IF NOT EXISTS (SELECT FROM rowlock.position_replay AS r WHERE (r.group_id, r.topic) = ($1, $2))
         AND NOT EXISTS (SELECT FROM rowlock.position_failure AS f WHERE (f.group_id, f.topic) = ($1, $2)) THEN
@@ -109,12 +112,18 @@ $$;
 
 -- The nodes call it after each survey of the consumers, so that a rewind knows of deleted records even if no consumer runs.
 CREATE OR REPLACE FUNCTION rowlock.replay_store_starts(topics text[], partitions integer[], log_starts bigint[]) RETURNS void
-LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp SET lock_timeout = '1s' SET jit = off AS $$
+LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp SET lock_timeout = '1s' SET enable_seqscan = off SET enable_bitmapscan = off SET jit = off AS $$
 BEGIN
     INSERT INTO rowlock.partition_start
     SELECT s.* FROM unnest($1, $2, $3) AS s (topic, partition, log_start) LEFT JOIN rowlock.partition_start AS known USING (topic, partition)
     WHERE s.log_start <> coalesce(known.log_start, 0) ORDER BY 1, 2
     ON CONFLICT (topic, partition) DO UPDATE SET log_start = excluded.log_start;
+    -- No replay can need these results.
+    DELETE FROM rowlock.cancel_result WHERE ctid = ANY (ARRAY(
+        SELECT c.ctid FROM unnest($1, $2, $3) AS s (topic, partition, log_start), LATERAL (
+            SELECT ctid FROM rowlock.cancel_result WHERE (topic, partition) = (s.topic, s.partition) AND record_offset < s.log_start
+            FOR UPDATE SKIP LOCKED) AS c
+        LIMIT 100000));
 END
 $$;
 
@@ -129,7 +138,8 @@ BEGIN
     INTO work FROM rowlock.inbox_record AS r JOIN rowlock.inbox AS i USING (sink_id) WHERE r.id = record_id;
     IF FOUND THEN
         PERFORM set_config('rowlock.replaying',
-            CASE WHEN rowlock.replay_has_sent(work.group_id, work.topic, work.partition, work.record_offset) THEN 'on' ELSE '' END, true);
+            CASE WHEN rowlock.replay_has_sent(work.group_id, work.topic, work.partition, work.record_offset) THEN 'on' ELSE '' END, true),
+            rowlock.replay_note_record(work.group_id, work.topic, work.partition, work.record_offset);
     END IF;
 END
 $$;
@@ -179,6 +189,9 @@ BEGIN
     -- An earlier replay has processed these.
     DELETE FROM rowlock.position_failure WHERE (group_id, topic, partition) = ($1, $2, $3) AND awaits_replay AND record_offset < former_offset;
     UPDATE rowlock.position_failure SET awaits_replay = true WHERE (group_id, topic, partition) = ($1, $2, $3) AND record_offset >= first_offset;
+    -- A replay that sends again also cancels again, and stores new results.
+    DELETE FROM rowlock.cancel_result WHERE (group_id, topic, partition) = ($1, $2, $3) AND (send_again OR record_offset < first_offset);
+    UPDATE rowlock.cancel_result SET awaits_replay = true WHERE (group_id, topic, partition) = ($1, $2, $3) AND NOT awaits_replay;
     RETURN first_offset;
 END
 $$;
@@ -206,7 +219,8 @@ $$;
 
 -- A consumer locks its position before it writes, so the caller must do the same. After a DELETE, a consumer could still commit a row, which
 -- the replay would apply twice. After a TRUNCATE, it could hold its position while it waits for the table, which is a deadlock.
-CREATE OR REPLACE FUNCTION rowlock.rewind("group" text, topics text[], send_again boolean DEFAULT false, allow_partial boolean DEFAULT false)
+CREATE OR REPLACE FUNCTION rowlock.rewind(
+    "group" text, topics text[], send_again boolean DEFAULT false, allow_partial boolean DEFAULT false, cancel_result boolean DEFAULT NULL)
 RETURNS integer LANGUAGE plpgsql SECURITY DEFINER SET search_path = pg_catalog, pg_temp AS $$
 DECLARE
     sorted text[] := ARRAY(SELECT DISTINCT each COLLATE "C" FROM unnest(topics) AS each ORDER BY 1);
@@ -239,15 +253,17 @@ BEGIN
             rewound := rewound + rowlock.position_rewind("group", wanted, send_again, allow_partial);
         END IF;
     END LOOP;
+    UPDATE rowlock.position_replay AS r SET cancel_result = $5 WHERE r.group_id = "group" AND r.topic = ANY (topics);
     RETURN rewound;
 END
 $$;
-COMMENT ON FUNCTION rowlock.rewind(text, text[], boolean, boolean) IS
+COMMENT ON FUNCTION rowlock.rewind(text, text[], boolean, boolean, boolean) IS
     'Makes a running exactly-once consumer process these topics again from their start. Returns the number of partitions';
 
-CREATE OR REPLACE FUNCTION rowlock.rewind("group" text, topic text, send_again boolean DEFAULT false, allow_partial boolean DEFAULT false)
+CREATE OR REPLACE FUNCTION rowlock.rewind(
+    "group" text, topic text, send_again boolean DEFAULT false, allow_partial boolean DEFAULT false, cancel_result boolean DEFAULT NULL)
 RETURNS integer LANGUAGE sql AS $$
-    SELECT rowlock.rewind($1, ARRAY[$2], $3, $4)
+    SELECT rowlock.rewind($1, ARRAY[$2], $3, $4, $5)
 $$;
 
 CREATE OR REPLACE FUNCTION rowlock.rewind_reject_group(wanted_group text, wanted_topic text) RETURNS void

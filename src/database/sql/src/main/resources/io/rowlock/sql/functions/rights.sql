@@ -48,16 +48,23 @@ $$;
 
 -- A role may change only what it, or a role that it belongs to, has created. In an application's database, an unrestricted role may also
 -- change what its own application has. The callers are SECURITY DEFINER, so current_user is the schema's owner.
+CREATE OR REPLACE FUNCTION rowlock.acts_for(creator text) RETURNS boolean
+LANGUAGE plpgsql STABLE SET search_path = pg_catalog, pg_temp AS $$
+BEGIN
+    IF (creator <> session_user) IS NOT TRUE OR pg_has_role(session_user, current_user, 'MEMBER')
+        OR EXISTS (SELECT FROM pg_roles WHERE rolname = creator AND pg_has_role(session_user, oid, 'MEMBER')) THEN
+        RETURN true;
+    ELSIF to_regclass('rowlock.cluster') IS NOT NULL THEN
+        RETURN false;
+    END IF;
+    RETURN (NOT rowlock.is_restricted() AND rowlock.is_same_application(to_regrole(quote_ident(creator)))) IS TRUE;
+END
+$$;
+
 CREATE OR REPLACE FUNCTION rowlock.check_creator(creator text, subject text) RETURNS void
 LANGUAGE plpgsql STABLE SET search_path = pg_catalog, pg_temp AS $$
 BEGIN
-    IF creator <> session_user AND NOT pg_has_role(session_user, current_user, 'MEMBER')
-        AND NOT EXISTS (SELECT FROM pg_roles WHERE rolname = creator AND pg_has_role(session_user, oid, 'MEMBER')) THEN
-        IF to_regclass('rowlock.cluster') IS NULL THEN
-            IF NOT rowlock.is_restricted() AND rowlock.is_same_application(to_regrole(quote_ident(creator))) THEN
-                RETURN;
-            END IF;
-        END IF;
+    IF NOT rowlock.acts_for(creator) THEN
         RAISE EXCEPTION '% belongs to another role than "%"', subject, session_user
             USING ERRCODE = 'insufficient_privilege', HINT = 'Log in as the role that created it, or as a member of that role.';
     END IF;

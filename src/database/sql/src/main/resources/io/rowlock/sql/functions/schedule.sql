@@ -85,18 +85,23 @@ BEGIN
     IF has_function_privilege('public', 'rowlock.outbox_claim'::regproc, 'EXECUTE') THEN
         PERFORM rowlock.check_access();
     END IF;
-    -- In a replay, the id may belong to a later record by now.
-    WHILE placeholder IS NULL AND octet_length(id) <= 500 AND NOT rowlock.is_replaying() LOOP
+    IF id IS NULL OR octet_length(id) > 500 THEN
+        RETURN false;
+    ELSIF rowlock.is_replaying() THEN
+        -- The id may belong to a later record by now.
+        RETURN rowlock.replay_repeat_cancel(id);
+    END IF;
+    WHILE placeholder IS NULL LOOP
         DELETE FROM rowlock.scheduled AS s WHERE s.id = cancel.id COLLATE "C" RETURNING coalesce(s.owner_role, s.role_name) INTO creator;
         IF FOUND THEN
             PERFORM rowlock.check_creator(creator, format('The scheduled record "%s"', id));
-            RETURN true;
+            RETURN rowlock.replay_store_cancel(id, true);
         END IF;
         INSERT INTO rowlock.scheduled (id, due, number, size, role_name, topic) VALUES (id, 'infinity', 0, 0, '', '')
         ON CONFLICT ON CONSTRAINT scheduled_pkey DO NOTHING RETURNING ctid INTO placeholder;
     END LOOP;
     DELETE FROM rowlock.scheduled WHERE ctid = placeholder;
-    RETURN false;
+    RETURN rowlock.replay_store_cancel(id, false);
 END
 $$;
 COMMENT ON FUNCTION rowlock.cancel IS 'Removes a scheduled record. False if none with this id is pending';

@@ -11,6 +11,7 @@ CREATE TABLE IF NOT EXISTS rowlock.position_replay (
     end_offset bigint NOT NULL DEFAULT 0,
     is_running boolean NOT NULL DEFAULT false,
     sends_again boolean NOT NULL DEFAULT false,
+    cancel_result boolean,
     PRIMARY KEY (group_id, topic, partition)
 );
 
@@ -28,3 +29,26 @@ CREATE TABLE IF NOT EXISTS rowlock.position_failure (
 
 -- The first offsets of the partitions that positions or inboxes refer to, as the nodes have last reported them. A missing row means 0.
 CREATE TABLE IF NOT EXISTS rowlock.partition_start (topic text, partition integer, log_start bigint NOT NULL, PRIMARY KEY (topic, partition));
+
+-- What rowlock.cancel has returned to a consumer, for as long as the topic has the record. The record is the first of its transaction,
+-- and with is_alone the only one. With awaits_replay, the running replay has not received this result yet.
+CREATE TABLE IF NOT EXISTS rowlock.cancel_result (
+    record_offset bigint,
+    number bigint DEFAULT nextval('rowlock.outbox_id'),
+    partition integer,
+    result boolean NOT NULL,
+    is_alone boolean NOT NULL,
+    awaits_replay boolean NOT NULL DEFAULT false,
+    topic text,
+    group_id text NOT NULL,
+    id text NOT NULL,
+    role_name text NOT NULL,
+    PRIMARY KEY (topic, partition, record_offset, number)
+);
+DO $$
+BEGIN
+    IF pg_catalog.to_regclass('rowlock.cancel_result_awaited') IS NULL THEN
+        CREATE INDEX cancel_result_awaited ON rowlock.cancel_result (id, topic, number) WHERE awaits_replay;
+    END IF;
+END
+$$;

@@ -26,7 +26,7 @@ public class TestDatabases {
     private static final String DISCARD = """
             WITH scheduled AS (DELETE FROM rowlock.scheduled), parked AS (DELETE FROM rowlock.outbox_parked),
                 received AS (DELETE FROM rowlock.inbox_record), replays AS (DELETE FROM rowlock.position_replay),
-                failures AS (DELETE FROM rowlock.position_failure)
+                failures AS (DELETE FROM rowlock.position_failure), results AS (DELETE FROM rowlock.cancel_result)
             SELECT topic FROM rowlock.v_outbox_backlog""";
 
     private static final String ADVANCE = """
