@@ -38,6 +38,7 @@ public final class InstallScript {
             "schedule",
             "schedule-relay",
             "sink",
+            "intake-commands",
             "table-guard",
             "table-checks",
             "table",

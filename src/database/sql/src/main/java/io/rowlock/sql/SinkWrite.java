@@ -84,7 +84,16 @@ final class SinkWrite {
                                 bind(changes.commands(), each -> each.record().timestamp(), Long[]::new),
                                 "NULL, NULL, NULL, NULL"),
                         commands(),
-                        bind(changes.commands(), Command::targetPartition, Integer[]::new));
+                        bind(changes.commands(), Command::targetPartition, Integer[]::new))
+                + times();
+    }
+
+    private String times() {
+        SinkChanges.Times times = changes.times();
+        return times == null
+                ? ""
+                : " FROM pg_catalog.set_config('rowlock.intake_times', "
+                        + bind("{" + times.nowMillis() + "," + times.settledMillis() + "}") + ", true)";
     }
 
     private String positions(long nextToken) {

@@ -1,4 +1,4 @@
--- The state of rowlock.rewind. The cluster's database has these tables too. Creating them locks nothing.
+-- The state of rowlock.rewind and of intakes. The cluster's database has these tables too. Creating them locks nothing.
 
 -- The last rewind of a partition covers the offsets from start_offset to before end_offset. Both are 0 without a rewind.
 -- log_start is the partition's first offset, as its consumer has last reported it.
@@ -49,6 +49,28 @@ DO $$
 BEGIN
     IF pg_catalog.to_regclass('rowlock.cancel_result_awaited') IS NULL THEN
         CREATE INDEX cancel_result_awaited ON rowlock.cancel_result (id, topic, number) WHERE awaits_replay;
+    END IF;
+END
+$$;
+
+-- The commands of an intake that a record in another partition may still precede. stored_millis is the time of the write, by the node's clock.
+-- The kind is "cancel" for an id's last cancellation in a partition, "pending" for the record that has the id, or "duplicate" for a parked one.
+CREATE TABLE IF NOT EXISTS rowlock.intake_command (
+    sink_id bigint,
+    stored_millis bigint,
+    record_offset bigint,
+    record_millis bigint NOT NULL,
+    due_millis bigint,
+    partition integer,
+    target_partition integer,
+    kind text NOT NULL,
+    id text COLLATE "C" NOT NULL,
+    PRIMARY KEY (sink_id, stored_millis, partition, record_offset)
+) WITH (autovacuum_vacuum_scale_factor = 0.02, autovacuum_vacuum_threshold = 1000, vacuum_index_cleanup = on, vacuum_truncate = false);
+DO $$
+BEGIN
+    IF pg_catalog.to_regclass('rowlock.intake_command_id') IS NULL THEN
+        CREATE INDEX intake_command_id ON rowlock.intake_command (id, kind);
     END IF;
 END
 $$;

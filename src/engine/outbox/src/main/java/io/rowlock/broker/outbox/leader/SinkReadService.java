@@ -92,9 +92,11 @@ public final class SinkReadService implements PeerService<SinkReadRequest, SinkR
         LogSnapshot log = view.leaderLog();
         long start = partition.startOffset(log);
         long offset = Math.max(start, wanted.offset());
+        long stableOffset = view.lastStableOffset();
         SinkResult result = new SinkResult()
                 .setLogStartOffset(start)
-                .setLastStableOffset(view.lastStableOffset())
+                .setLastStableOffset(stableOffset)
+                .setUnstableOffsets(Math.max(0, view.highWatermark() - stableOffset))
                 .setNextOffset(offset)
                 .setLastEpoch(
                         orBound(offset == wanted.offset() ? wanted.lastEpoch() : PositionEpoch.UNKNOWN, offset, view));

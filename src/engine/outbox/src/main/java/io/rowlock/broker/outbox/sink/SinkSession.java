@@ -54,6 +54,11 @@ final class SinkSession {
 
     private final ReadProgress progress = new ReadProgress();
 
+    /** Unlike {@link #progress}, it waits for the records behind an open transaction, whose cancellations may already be stored. */
+    private final ReadProgress settlement = new ReadProgress();
+
+    private OptionalLong settledNanos = OptionalLong.empty();
+
     private volatile Sink sink;
     private volatile OptionalLong readNanos = OptionalLong.empty();
 
@@ -239,7 +244,7 @@ final class SinkSession {
     }
 
     private CompletionStage<Turn> copy(TopicInfo topic) {
-        long began = environment.clock().monotonicNanos();
+        long began = reader.oldestRequestNanos();
         return reader.read(topic, newPlan(topic).start(), isIdle)
                 .thenComposeAsync(
                         results -> plan(
@@ -247,9 +252,10 @@ final class SinkSession {
                                 (plan, mapper) -> results.forEach((partition, result) -> {
                                     plan.add(partition, result, mapper);
                                     progress.onRead(partition, result.lastStableOffset(), began);
+                                    settlement.onRead(partition, result.lastStableOffset() + result.unstableOffsets(), began);
                                 })),
                         thread)
-                .thenComposeAsync(plan -> write(plan).thenApply(turn -> noteProgress(topic, plan, turn)), thread)
+                .thenComposeAsync(plan -> write(topic, plan).thenApply(turn -> noteProgress(topic, plan, turn)), thread)
                 .thenCompose(turn -> mayHaveRetries && !awaitsReload
                         ? retry(topic).thenApply(retried -> retried == Turn.BEHIND ? retried : turn)
                         : CompletableFuture.completedFuture(turn));
@@ -258,6 +264,7 @@ final class SinkSession {
     private Turn noteProgress(TopicInfo topic, SinkPlan plan, Turn turn) {
         if (sink.mode() == Sink.Mode.INTAKE && !awaitsReload) {
             readNanos = progress.onStored(plan.end(), topic.partitions().size());
+            settledNanos = settlement.onStored(plan.end(), topic.partitions().size());
         }
         return turn;
     }
@@ -269,7 +276,7 @@ final class SinkSession {
                         due -> plan(
                                 topic, (plan, mapper) -> due.forEach((id, record) -> plan.retry(id, record, mapper))),
                         thread)
-                .thenComposeAsync(this::write, thread);
+                .thenComposeAsync(plan -> write(topic, plan), thread);
     }
 
     /** @param records adds the records to a plan */
@@ -329,7 +336,20 @@ final class SinkSession {
                         + "give it as many partitions as its target.";
     }
 
-    private CompletionStage<Turn> write(SinkPlan plan) {
+    private SinkChanges withTimes(TopicInfo topic, SinkChanges changes) {
+        if (sink.mode() != Sink.Mode.INTAKE || topic.partitions().size() == 1) {
+            return changes;
+        }
+        // A pause between the two readings of the clock then only delays the settlement. The 2 ms cover the rounding.
+        long millis = environment.clock().wallMillis();
+        long nanos = environment.clock().monotonicNanos();
+        long settled = settledNanos.isEmpty()
+                ? 0
+                : millis - Duration.ofNanos(nanos - settledNanos.getAsLong()).toMillis() - 2;
+        return changes.with(new SinkChanges.Times(millis, settled));
+    }
+
+    private CompletionStage<Turn> write(TopicInfo topic, SinkPlan plan) {
         long now = environment.clock().monotonicNanos();
         if (plan.changes.retried().isEmpty() && plan.needsConfirmation(Duration.ofNanos(now - confirmedNanos))) {
             confirmedNanos = now;
@@ -340,7 +360,7 @@ final class SinkSession {
             return CompletableFuture.completedFuture(Turn.IDLE);
         }
         long nextToken = environment.random().nextLong();
-        return store.write(sink, nextToken, plan.changes)
+        return store.write(sink, nextToken, withTimes(topic, plan.changes))
                 .whenCompleteAsync(
                         (parked, failure) -> recordsMax = failure == null
                                 ? Math.min(SinkPlan.RECORDS_MAX, recordsMax + 1 + recordsMax / 8)

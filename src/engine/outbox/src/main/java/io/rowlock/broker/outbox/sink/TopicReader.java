@@ -40,7 +40,7 @@ final class TopicReader {
     /** An election makes a partition unreadable for a shorter time. */
     private static final Duration PROBLEM_DELAY = Duration.ofSeconds(15);
 
-    private record Read(SinkReadRequest request, CompletableFuture<SinkReadResponse> response) {}
+    private record Read(SinkReadRequest request, long sentNanos, CompletableFuture<SinkReadResponse> response) {}
 
     private final RelayEnvironment environment;
     private final Executor thread;
@@ -94,7 +94,7 @@ final class TopicReader {
                         .setMaxBytes(maxBytes)
                         .setWakeUpNodeId(wantsWakeUp ? environment.nodeId() : -1)
                         .setPartitions(led);
-                Read read = new Read(request, send(leader, request).toCompletableFuture());
+                Read read = new Read(request, environment.clock().monotonicNanos(), send(leader, request).toCompletableFuture());
                 reads.put(leader, read);
                 started.add(read.response());
             }
@@ -166,6 +166,13 @@ final class TopicReader {
                         "Partition " + topic.name() + "-" + first.getKey() + " cannot be read: " + first.getValue())
                 .findFirst()
                 .orElse(null);
+    }
+
+    /** When the oldest request was sent whose result the next {@link #read} can return. */
+    long oldestRequestNanos() {
+        return reads.values().stream()
+                .mapToLong(Read::sentNanos)
+                .reduce(environment.clock().monotonicNanos(), (a, b) -> a - b < 0 ? a : b);
     }
 
     void moveToEnd(Collection<Integer> partitions) {

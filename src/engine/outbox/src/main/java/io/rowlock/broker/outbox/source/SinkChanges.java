@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param compacted the partitions from which compaction has removed unread records, each with the milliseconds for which it keeps a tombstone
  * @param retried the ids of the parked records that this write stores, or parks again
  * @param behind the partitions that have not been read to their end
+ * @param times null unless the sink is an intake with several partitions
  */
 public record SinkChanges(
         UUID topicId,
@@ -30,7 +31,15 @@ public record SinkChanges(
         List<Parked> parked,
         Map<Integer, Long> compacted,
         List<Long> retried,
-        Set<Integer> behind) {
+        Set<Integer> behind,
+        @Nullable Times times) {
+
+    /**
+     * Tells which stored commands of an intake may be later than those of this write. Both are by the node's wall clock.
+     *
+     * @param settledMillis all records from before this time are stored
+     */
+    public record Times(long nowMillis, long settledMillis) {}
 
     /**
      * What a record of an intake requests.
@@ -84,6 +93,11 @@ public record SinkChanges(
                 new ArrayList<>(),
                 new TreeMap<>(),
                 new ArrayList<>(),
-                new TreeSet<>());
+                new TreeSet<>(),
+                null);
+    }
+
+    public SinkChanges with(Times newTimes) {
+        return new SinkChanges(topicId, positions, commands, cleared, rows, parked, compacted, retried, behind, newTimes);
     }
 }
