@@ -13,7 +13,7 @@ DECLARE
         publication_key_has_changed, publication_list, publication_lock, publication_missing_keys,
         publication_open, publication_prefix, publication_prune, publication_reject_truncate, publication_remove, publication_same_key, publication_set_role,
         publication_shape, publication_sql, publication_table, publication_triggers, publication_write, publish, publish_rows, unpublish,
-        replay_inbox, retry, retry_inbox_record, revoke_inbox, set_xact, sink_begin,
+        reopen_intake, replay_inbox, retry, retry_inbox_record, revoke_inbox, set_xact, sink_begin,
         sink_park, sink_records, sink_store_rows, sql_revision, table_add_guard, table_add_index, table_begin, table_check_copy, table_check_owner,
         table_confirm, table_continue, table_end, table_execute, table_guard, table_is_guard, table_is_trusted, table_key_type, table_last_retry, table_lock,
         table_lock_as_owner, table_marks, table_open, table_park, table_problem, table_release_name, table_report_outdated, table_resolve,

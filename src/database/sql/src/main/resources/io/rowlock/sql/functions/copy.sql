@@ -17,7 +17,7 @@ BEGIN
     END IF;
     TRUNCATE rowlock.outbox, rowlock.outbox_batch, rowlock.outbox_parked, rowlock.outbox_relay, rowlock.scheduled, rowlock.consumer_position,
         rowlock.outbox_origin, rowlock.outbox_identity, rowlock.group_owner, rowlock.position_move, rowlock.position_fence, rowlock.position_replay,
-        rowlock.position_failure, rowlock.partition_start, rowlock.cancel_result, rowlock.intake_command,
+        rowlock.position_failure, rowlock.partition_start, rowlock.cancel_result, rowlock.intake_command, rowlock.intake_start,
         rowlock.inbox_record, rowlock.sink, rowlock.publication, rowlock.publication_skip CASCADE;
 END
 $$;

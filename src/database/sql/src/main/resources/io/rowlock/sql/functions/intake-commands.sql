@@ -104,6 +104,7 @@ RETURNS integer LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp SET lock_
 SET plan_cache_mode = force_generic_plan AS $$
 DECLARE
     times bigint[] := nullif(current_setting('rowlock.intake_times', true), '');
+    start rowlock.intake_start := (SELECT s FROM rowlock.intake_start AS s WHERE sink_id = intake.id);
     c record;
     r rowlock.sink_record;
     duplicates rowlock.sink_record[] := '{}';
@@ -122,6 +123,9 @@ BEGIN
         IF c.millis IS NULL THEN
             PERFORM rowlock.intake_cancel(intake, times, c.id, r);
             cancelled_ids := array_append(cancelled_ids, c.id);
+        ELSIF greatest(c.millis, r.t) < 1000 * date_part('epoch', start.due_from) AND r.p <> ALL (start.read_partitions) THEN
+            -- The lost database has delivered it.
+            CONTINUE;
         ELSIF NOT rowlock.intake_schedule(intake, CASE WHEN c.own_id IS NOT NULL THEN times END, c.id, r, c.millis, c.target) THEN
             duplicates := array_append(duplicates, ROW(r.p, r.o, r.k, r.v,
                 coalesce(r.h, '[]')::jsonb || jsonb_build_object('key', 'rowlock-due', 'value', c.millis::text)
@@ -129,6 +133,12 @@ BEGIN
                 r.t, NULL, NULL, 'DUPLICATE_ID', format('A record with the id "%s" is already scheduled', c.id), false)::rowlock.sink_record);
         END IF;
     END LOOP;
+    IF start.sink_id IS NOT NULL THEN
+        UPDATE rowlock.intake_start AS s SET read_partitions = s.read_partitions || p.reached FROM (
+            SELECT array_agg(partition) AS reached FROM rowlock.sink_position
+            WHERE sink_id = intake.id AND next_offset >= end_offset AND partition <> ALL (start.read_partitions)) AS p
+        WHERE s.sink_id = intake.id AND p.reached IS NOT NULL;
+    END IF;
     PERFORM rowlock.sink_park(intake.id, parked || duplicates, retried);
     RETURN greatest(0, cardinality(duplicates) - rowlock.intake_retry_duplicates(intake, times, cancelled_ids));
 END

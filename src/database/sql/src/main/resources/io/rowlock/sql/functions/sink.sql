@@ -11,26 +11,65 @@ BEGIN
 END
 $$;
 
-CREATE OR REPLACE FUNCTION rowlock.open_intake(topic text) RETURNS text
-LANGUAGE plpgsql SECURITY DEFINER SET search_path = pg_catalog, pg_temp AS $$
+-- Whether a topic is older than a restore, a rebuild or a rollback of the cluster's database, which may have lost the topic's sinks.
+CREATE OR REPLACE FUNCTION rowlock.may_have_lost_sinks(topic_name text) RETURNS boolean
+LANGUAGE plpgsql STABLE SET search_path = pg_catalog, pg_temp AS $$
+BEGIN
+    IF to_regclass('rowlock.cluster') IS NULL THEN
+        RETURN false;
+    END IF;
+    RETURN EXISTS (SELECT FROM rowlock.v_restored_topics WHERE topic = topic_name)
+        OR EXISTS (SELECT FROM rowlock.topic AS t JOIN rowlock.former_history AS h ON t.created_at <= h.ended_at WHERE t.name = topic_name);
+END
+$$;
+
+CREATE OR REPLACE FUNCTION rowlock.intake_open(topic text, due_from timestamptz) RETURNS text
+LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp AS $$
 DECLARE
     intake text := topic || '.scheduled';
+    new_id bigint;
 BEGIN
     PERFORM rowlock.check_access();
     PERFORM rowlock.check_topic_name(topic);
     PERFORM rowlock.check_topic_name(intake);
-    INSERT INTO rowlock.sink (mode, topic, role_name, target_topic) VALUES ('intake', intake, session_user, open_intake.topic)
-    ON CONFLICT (target_topic) DO NOTHING;
+    INSERT INTO rowlock.sink (mode, topic, role_name, target_topic) VALUES ('intake', intake, session_user, intake_open.topic)
+    ON CONFLICT (target_topic) DO NOTHING RETURNING id INTO new_id;
+    IF FOUND AND due_from IS NOT NULL THEN
+        INSERT INTO rowlock.intake_start VALUES (new_id, due_from, '{}');
+    ELSIF FOUND AND rowlock.may_have_lost_sinks(intake) THEN
+        RAISE EXCEPTION 'Topic "%" is older than a restore or a rebuild of this database, so its records may have been delivered. Call '
+            'rowlock.reopen_intake(%, due_from) with the time at which the deliveries stopped, or with ''-infinity'' to deliver all',
+            intake, quote_literal(topic) USING ERRCODE = 'object_not_in_prerequisite_state';
+    END IF;
     PERFORM rowlock.check_creator(coalesce(s.owner_role, s.role_name), format('The intake "%s"', intake))
-    FROM rowlock.sink AS s WHERE s.target_topic = open_intake.topic AND s.active;
+    FROM rowlock.sink AS s WHERE s.target_topic = intake_open.topic AND s.active;
     -- A node may have read records with the rights of the previous role. The new token rejects that write.
     UPDATE rowlock.sink AS s SET active = true, role_name = session_user, owner_role = DEFAULT, problem = NULL, token = (random() * 4e18)::bigint
-    WHERE s.target_topic = open_intake.topic AND NOT s.active;
+    WHERE s.target_topic = intake_open.topic AND NOT s.active;
     PERFORM rowlock.check_sink_count();
     RETURN intake;
 END
 $$;
+
+CREATE OR REPLACE FUNCTION rowlock.open_intake(topic text) RETURNS text
+LANGUAGE sql SECURITY DEFINER SET search_path = pg_catalog, pg_temp AS $$
+    SELECT rowlock.intake_open($1, NULL)
+$$;
 COMMENT ON FUNCTION rowlock.open_intake IS 'Lets producers schedule records for a topic, and returns the topic that they write to';
+
+CREATE OR REPLACE FUNCTION rowlock.reopen_intake(topic text, due_from timestamptz) RETURNS text
+LANGUAGE plpgsql SECURITY DEFINER SET search_path = pg_catalog, pg_temp AS $$
+BEGIN
+    IF NOT has_function_privilege(rowlock.acting_role(), 'rowlock.open_intake'::regproc, 'EXECUTE') THEN
+        RAISE EXCEPTION 'Role "%" may not open an intake', rowlock.acting_role()
+            USING ERRCODE = 'insufficient_privilege', HINT = 'The owner of the schema rowlock allows that with rowlock.grant_access.';
+    ELSIF (due_from <= clock_timestamp()) IS NOT TRUE THEN
+        RAISE EXCEPTION 'due_from is %, but must be in the past', quote_nullable(due_from) USING ERRCODE = 'invalid_parameter_value';
+    END IF;
+    RETURN rowlock.intake_open(topic, due_from);
+END
+$$;
+COMMENT ON FUNCTION rowlock.reopen_intake IS 'Opens an intake that the database has lost, without the records that were due before a time';
 
 -- The positions stay. Without them, opening the intake again would schedule its records a second time.
 CREATE OR REPLACE FUNCTION rowlock.close_intake(topic text) RETURNS boolean

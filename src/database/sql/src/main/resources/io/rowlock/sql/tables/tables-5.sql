@@ -74,3 +74,6 @@ BEGIN
     END IF;
 END
 $$;
+
+-- An intake that rowlock.reopen_intake has opened skips the records from before due_from, until it has reached the end of their partition.
+CREATE TABLE IF NOT EXISTS rowlock.intake_start (sink_id bigint PRIMARY KEY, due_from timestamptz NOT NULL, read_partitions integer[] NOT NULL);
