@@ -332,9 +332,9 @@ public final class Broker {
         return tasks == null ? CompletableFuture.completedFuture(null) : tasks.controlledShutdown(limit);
     }
 
-    /** Starts to look for unhandled dead letters, which {@code rowlock doctor} lists. Call it after {@link #start}. */
-    void watchDeadLetters() {
-        features.consumers.watchDeadLetters();
+    /** Starts to look for unhandled dead letters and unopened scheduling topics, which {@code rowlock doctor} lists. Call it after {@link #start}. */
+    void watchUnhandledRecords() {
+        features.consumers.watchUnhandledRecords();
     }
 
     /** Completes when no partition needs this node for its minimum ISR, or after the configured time. Never fails. */

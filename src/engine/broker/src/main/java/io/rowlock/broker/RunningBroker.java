@@ -269,7 +269,7 @@ public final class RunningBroker {
     private void serve(Host host) throws Exception {
         broker.stats().readFrom(this::readParts);
         CallingThread.run(steps -> broker.start(dependencies.membership(), host, steps));
-        broker.watchDeadLetters();
+        broker.watchUnhandledRecords();
         relays.start();
     }
 

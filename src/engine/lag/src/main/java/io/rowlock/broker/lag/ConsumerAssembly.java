@@ -27,6 +27,7 @@ public final class ConsumerAssembly implements FeatureAssembly {
     private final RetentionHolds holds;
     private final OvertakenFetches overtaken;
     private final DeadLetterMonitor deadLetters;
+    private final UnopenedIntakes intakes;
     private final DroppedQueueRecords dropped;
     private final ReportedFailures failures;
 
@@ -58,6 +59,7 @@ public final class ConsumerAssembly implements FeatureAssembly {
         this.overtaken = new OvertakenFetches(node.partitions(), survey, node.access());
         this.dropped = new DroppedQueueRecords(node.access(), node.clock(), node.scheduler());
         this.deadLetters = new DeadLetterMonitor(node.partitions(), inspector, survey, groups, node.scheduler());
+        this.intakes = new UnopenedIntakes(node.partitions(), inspector, survey, node.scheduler());
     }
 
     /** Makes later surveys read the consumers in a database. */
@@ -87,8 +89,9 @@ public final class ConsumerAssembly implements FeatureAssembly {
         monitor.start();
     }
 
-    public void watchDeadLetters() {
+    public void watchUnhandledRecords() {
         deadLetters.start();
+        intakes.start();
     }
 
     @Override
@@ -110,6 +113,7 @@ public final class ConsumerAssembly implements FeatureAssembly {
     public void report(AlertSink alerts) {
         monitor.report(alerts);
         deadLetters.report(alerts);
+        intakes.report(alerts);
     }
 
     @Override
@@ -118,6 +122,7 @@ public final class ConsumerAssembly implements FeatureAssembly {
         holds.stop();
         release.stop();
         deadLetters.stop();
+        intakes.stop();
         dropped.stop();
     }
 }

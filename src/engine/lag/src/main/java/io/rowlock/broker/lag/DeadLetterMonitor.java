@@ -23,6 +23,8 @@ import java.util.Comparator;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import io.rowlock.broker.config.group.GroupSettings;
+import io.rowlock.broker.topic.DeadLetterTopics;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -42,11 +44,15 @@ public final class DeadLetterMonitor {
     /** In so many ranges of unsent offsets of a partition, the count leaves out leading transaction markers. Each needs a read. */
     private static final int INSPECTED_RANGES_MAX = 100;
 
+    /** Channels and inboxes, share groups, and Spring Kafka name a dead letter's source topic in these headers. */
+    private static final Set<String> HEADERS =
+            Set.of("dead-letter-topic", "__dlq.errors.topic", "kafka_dlt-original-topic");
+
     private final ReplicaManager partitions;
     private final OffsetInspector inspector;
     private final ConsumerSurvey survey;
     private final GroupStore groups;
-    private final DeadLetterPartitions detector;
+    private final PartitionsByHeader detector;
     private final PeriodicTask checks;
 
     /** The message for each topic. */
@@ -62,7 +68,7 @@ public final class DeadLetterMonitor {
         this.partitions = partitions;
         this.inspector = inspector;
         this.survey = survey;
-        this.detector = new DeadLetterPartitions(inspector, survey.clock());
+        this.detector = new PartitionsByHeader(inspector, survey.clock(), HEADERS);
         OutageLogger outage = new OutageLogger(survey.clock(), LOG, "Counting unhandled dead letters").periodic();
         this.checks = new PeriodicTask(
                 scheduler, () -> ConsumerMonitor.INTERVAL, () -> check().thenRun(outage::succeeded), outage::failed);
@@ -94,15 +100,8 @@ public final class DeadLetterMonitor {
     private Map<TopicInfo, List<Partition>> findPartitions() {
         MetadataImage image = survey.image().get();
         Map<TopicInfo, List<Partition>> byTopic = new LinkedHashMap<>();
-        detector
-                .among(
-                        partitions.all().toList(),
-                        survey.settings()
-                                .get()
-                                .groupDefaults()
-                                .settings()
-                                .share()
-                                .deadLetters())
+        GroupSettings.DeadLetters settings = survey.settings().get().groupDefaults().settings().share().deadLetters();
+        detector.among(partitions.all().toList(), name -> DeadLetterTopics.isDefaultName(name, settings))
                 .stream()
                 .collect(Collectors.groupingBy(partition -> partition.key().id().topicId()))
                 .forEach((id, ofTopic) -> {
