@@ -187,6 +187,25 @@ class PostgresRebuildTest {
     }
 
     @Test
+    void aSchedulingTopicFromBeforeTheRebuildNeedsAStart() throws Exception {
+        MetadataImage both = snapshot(
+                10,
+                topic(ORDERS, "orders", SETTINGS, List.of(List.of(1))),
+                topic(OTHER, "mail.scheduled", Map.of(), List.of(List.of(1))));
+        rebuild(without(2, 3), node(1, SEEN, both, orders(0)));
+        register(1);
+        get(store.createTopics(
+                List.of(new NewTopic(new UUID(9, 9), "new.scheduled", false, List.of(List.of(1)), Map.of()))));
+
+        assertThatExceptionOfType(SQLException.class)
+                .isThrownBy(() -> TestDatabase.run(dataSource, "SELECT rowlock.open_intake('mail')"))
+                .withMessageContaining("rowlock.reopen_intake('mail', due_from)");
+        TestDatabase.run(dataSource, """
+                SELECT rowlock.open_intake('new'), rowlock.reopen_intake('mail', '-infinity'), rowlock.open_intake('mail');
+                DELETE FROM rowlock.sink; DELETE FROM rowlock.intake_start""");
+    }
+
+    @Test
     void partitionsDoNotWaitForALostNode() throws Exception {
         rebuild(DEFAULTS, ONE);
         assertThat(rebuild(without(3), TWO)).contains(DONE);

@@ -29,6 +29,8 @@ class RedriveAndRewindTest extends SqlAppFixture {
     void start() {
         for (PostgresAccess database : List.of(own, cluster)) {
             query(database, "ALTER TABLE public.entry ADD sends boolean DEFAULT (NOT rowlock.is_replaying())");
+            // Each replay fails unless the libraries' transactions find their first results.
+            query(database, "ALTER TABLE public.entry ADD CHECK (rowlock.cancel(channel || text) IS NOT NULL)");
         }
         Clients.done(admin.createTopics(List.of(new NewTopic("shared", 4, (short) 1)))
                 .all());

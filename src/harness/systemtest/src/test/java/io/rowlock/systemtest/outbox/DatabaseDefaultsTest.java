@@ -16,8 +16,11 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
 
 /** What an application's database protects without any setting: groups, scheduled records, tables, and the original of a copy. */
@@ -89,6 +92,7 @@ class DatabaseDefaultsTest extends InboxFixture {
                 "schedule('i', now(), 't', 'k', 'v')",
                 "cancel('i')",
                 "open_intake('t')",
+                "reopen_intake('t', now())",
                 "close_intake('t')",
                 "open_inbox('i', 't')",
                 "table_register('t', 'pg_class', 'all')",
@@ -171,6 +175,91 @@ class DatabaseDefaultsTest extends InboxFixture {
         assertThat(Clients.readAll(broker::bootstrapServers, Clients.partitions("alarms", 1), Map.of()))
                 .map(record -> new String(record.value(), StandardCharsets.UTF_8))
                 .containsExactly("kept");
+    }
+
+    /** One statement is one transaction of a consumer without the libraries. It returns the results of its cancellations. */
+    private List<String> process(String group, boolean isReplay, String records, String ids) throws SQLException {
+        return shop.query("""
+                WITH consumed AS MATERIALIZED (
+                    SELECT bool_and(rowlock.consume('%s', 'paid', p, o)), set_config('rowlock.replaying', '%s', true) FROM (VALUES %s) AS r (p, o))
+                SELECT rowlock.cancel('%1$s-' || id) FROM consumed, unnest('{%s}'::text[]) AS id""".formatted(group, isReplay ? "on" : "", records, ids));
+    }
+
+    @Test
+    void aReplayGetsTheFirstResultsOfItsCancellations() throws SQLException {
+        String schedule =
+                "SELECT rowlock.schedule('replayed-' || id, '9999-01-01', 't', 'k', 'v') FROM unnest('{%s}'::text[]) AS id";
+        shop.run(schedule.formatted("a,b,c"));
+        assertThat(process("replayed", false, "(0, 0)", "a,unknown,a")).containsExactly("t", "f", "f");
+        assertThat(process("replayed", false, "(0, 1)", "b")).containsExactly("t");
+        assertThat(process("replayed", false, "(1, 0)", "b")).containsExactly("f");
+        assertThat(process("replayed", false, "(0, 2), (1, 1)", "c")).containsExactly("t");
+        assertThat(process("replayed", false, "(0, 3), (1, 2)", "c")).containsExactly("f");
+        shop.run(schedule.formatted("a"));
+
+        for (int replay = 0; replay < 2; replay++) {
+            shop.run("SELECT rowlock.rewind('replayed', 'paid')");
+            // The partitions have another order, and the batches other bounds.
+            assertThat(process("replayed", true, "(1, 0)", "b")).containsExactly("f");
+            assertThat(process("replayed", true, "(0, 0)", "a,unknown,a")).containsExactly("t", "f", "f");
+            assertThat(process("replayed", true, "(0, 1), (0, 2)", "b")).containsExactly("t");
+            assertThat(process("replayed", true, "(0, 3), (1, 1), (1, 2)", "c,c"))
+                    .containsExactly("t", "f");
+        }
+        assertThat(shop.query("SELECT rowlock.cancel('replayed-a')")).containsExactly("t");
+    }
+
+    @Test
+    void aReplayGuessesNoResultOfACancellation() throws SQLException {
+        shop.run("SELECT rowlock.consume('upgraded', 'paid', 0, 0)", "SELECT rowlock.rewind('upgraded', 'paid')");
+        assertThatThrownBy(() -> process("upgraded", true, "(0, 0)", "a"))
+                .hasMessageContaining("cancel_result => true or false");
+
+        shop.run("SELECT rowlock.rewind('upgraded', 'paid', cancel_result => true)");
+        assertThat(process("upgraded", true, "(0, 0)", "a")).containsExactly("t");
+    }
+
+    @Test
+    void theReplayOfAnInboxGetsTheFirstResultsToo() throws SQLException {
+        open("timeouts", "", "a=1", "b=1");
+        shop.run("SELECT rowlock.schedule('timeout-a', '9999-01-01', 't', 'k', 'v')");
+        String work = "SELECT rowlock.cancel('timeout-' || encode(key, 'escape')) FROM rowlock.take('timeouts')";
+        for (int round = 0; round < 2; round++) {
+            awaitInbox("timeouts", "records", "2");
+            assertThat(shop.query(work)).containsExactly("t");
+            assertThat(shop.query(work)).containsExactly("f");
+            shop.run("SELECT rowlock.rewind('timeouts', 'timeouts')");
+        }
+    }
+
+    /** Both checks run every 10 s, so they share the wait. */
+    @Test
+    void theNodesReportDeletedRecordsToARewindAndAnUnopenedSchedulingTopicToTheDoctor() throws SQLException {
+        for (String topic : List.of("forgotten", "opened")) {
+            createTopic(topic + ".scheduled", 1);
+            shop.run("SELECT rowlock.produce('" + topic
+                    + ".scheduled', 'k', 'v', '{\"rowlock-due\": \"9999-01-01T00:00:00Z\"}')");
+        }
+        shop.run("SELECT rowlock.open_intake('opened')");
+        createTopic("flights.scheduled", 1);
+        send("flights.scheduled", 0, 1, "a=1");
+        open("trimmed", "", "a=1", "b=1");
+        shop.run(
+                "SELECT rowlock.cancel('trimmed') FROM rowlock.take('trimmed')",
+                "SELECT rowlock.cancel('trimmed') FROM rowlock.take('trimmed')",
+                "SELECT rowlock.consume('stopped', 'trimmed', 0, 1)");
+        try (Admin admin = Clients.admin(broker::bootstrapServers)) {
+            Clients.done(admin.deleteRecords(Map.of(new TopicPartition("trimmed", 0), RecordsToDelete.beforeOffset(1)))
+                    .all());
+        }
+
+        shop.await("SELECT record_offset FROM rowlock.cancel_result WHERE topic = 'trimmed'", "1");
+        for (String group : List.of("trimmed", "stopped")) {
+            assertThatThrownBy(() -> shop.run("SELECT rowlock.rewind('" + group + "', 'trimmed')"))
+                    .hasMessageContaining("the records of trimmed-0 before offset 1 are deleted");
+        }
+        assertThat(awaitProblem("sink-problem .*forgotten.scheduled.*open_intake\\('forgotten'\\).*"))
+                .noneMatch(line -> line.contains("opened.scheduled") || line.contains("flights.scheduled"));
     }
 
     @Test

@@ -63,7 +63,8 @@ abstract class InboxFixture extends TableFixture {
                 .containsExactly(expected);
     }
 
-    void awaitProblem(String pattern) {
+    /** Returns all problems, once one matches. */
+    List<String> awaitProblem(String pattern) {
         Vertx vertx = Vertx.vertx();
         RowlockClient client = RowlockClient.create(vertx, ClientConfig.of(broker.bootstrapServers()));
         try {
@@ -72,11 +73,12 @@ abstract class InboxFixture extends TableFixture {
                             new BrokerAddress("127.0.0.1", broker.port()),
                             new DescribeProblemsRequest(),
                             DescribeProblemsResponse.class);
-            Wait.await(pattern)
-                    .untilAsserted(
-                            () -> assertThat(doctor.await().atMost(Wait.TIMEOUT).problems())
+            return Wait.await(pattern)
+                    .until(
+                            () -> doctor.await().atMost(Wait.TIMEOUT).problems().stream()
                                     .map(each -> each.kind() + " " + each.message())
-                                    .anyMatch(line -> line.matches(pattern)));
+                                    .toList(),
+                            lines -> lines.stream().anyMatch(line -> line.matches(pattern)));
         } finally {
             client.close().await().atMost(Wait.TIMEOUT);
             Wait.result(vertx.close().toCompletionStage());

@@ -222,6 +222,68 @@ class ScheduleTest {
                         .allMatch(each -> each.partition() == each.key()[0] % 3));
     }
 
+    private static ProducerRecord<byte[], byte[]> at(
+            int partition, long millis, ProducerRecord<byte[], byte[]> record) {
+        return new ProducerRecord<>(record.topic(), partition, millis, null, record.value(), record.headers());
+    }
+
+    /** The open transaction hides the records of partition 1 until the node has stored their cancellations. */
+    @Test
+    void aCancellationCountsEvenIfItIsReadBeforeItsRecord() {
+        broker.createTopic("mixed", 1);
+        String intake = "mixed.scheduled";
+        broker.createTopic(intake, 2);
+        shop.run("SELECT rowlock.open_intake('mixed')");
+        String pending = "SELECT convert_from(value, 'UTF8') FROM rowlock.scheduled WHERE topic = 'mixed' ORDER BY 1";
+        String due = "9999-01-01T00:00:00Z";
+        long now = System.currentTimeMillis();
+        try (Producer<byte[], byte[]> blocker =
+                Clients.producer(broker::bootstrapServers, Map.of("transactional.id", "mixed"))) {
+            blocker.initTransactions();
+            blocker.beginTransaction();
+            Clients.done(blocker.send(at(1, now, record(intake, "aborted", "rowlock-due", due))));
+            send(List.of(
+                    at(1, now, record(intake, "cancelled", "rowlock-due", due, "rowlock-schedule-id", "a")),
+                    at(1, now, record(intake, "early", "rowlock-due", due, "rowlock-schedule-id", "b")),
+                    at(1, now, record(intake, "kept", "rowlock-due", due, "rowlock-schedule-id", "c")),
+                    at(0, now + 1, record(intake, "", "rowlock-cancel", "a")),
+                    at(0, now + 1, record(intake, "", "rowlock-cancel", "b")),
+                    at(0, now + 2, record(intake, "postponed", "rowlock-due", due, "rowlock-schedule-id", "b"))));
+            shop.await(pending, "postponed");
+            blocker.abortTransaction();
+        }
+        shop.await(pending, "kept", "postponed");
+        shop.await("SELECT reason FROM rowlock.v_sink_parked WHERE target = 'mixed'");
+
+        // Once the record is settled, a cancellation counts even if its client's clock is behind.
+        Wait.await("the record is cancelled").untilAsserted(() -> {
+            send(List.of(at(0, now - 1_000, record(intake, "", "rowlock-cancel", "c"))));
+            assertThat(shop.query(pending)).containsExactly("postponed");
+        });
+    }
+
+    @Test
+    void aReopenedIntakeSkipsOnlyTheRetainedRecordsThatWereDue() {
+        broker.createTopic("lost", 1);
+        String intake = "lost.scheduled";
+        broker.createTopic(intake, 1);
+        long old = System.currentTimeMillis() - 3_600_000;
+        send(List.of(
+                at(0, old, record(intake, "delivered", "rowlock-due", Long.toString(old + 1))),
+                at(0, old, record(intake, "overdue", "rowlock-due", Long.toString(old + 3_000_000))),
+                record(intake, "after the loss", "rowlock-due", "0")));
+
+        shop.run(
+                "SELECT rowlock.reopen_intake('lost', now() - interval '30 min')",
+                "SELECT rowlock.open_intake('lost')");
+
+        Wait.await("the pending records arrive")
+                .untilAsserted(() -> assertThat(values("lost")).containsExactly("after the loss", "overdue"));
+        send(List.of(at(0, old, record(intake, "new", "rowlock-due", "0"))));
+        Wait.await("a new record arrives")
+                .untilAsserted(() -> assertThat(values("lost")).contains("new"));
+    }
+
     @Test
     void anIntakeRetriesADuplicateOnceItsIdIsFree() {
         broker.createTopic("twice", 1);
@@ -391,6 +453,8 @@ class ScheduleTest {
             rowlock.schedule('i', now(), 't', 'k', 'v', NULL, -1);                             22023
             rowlock.schedule('i', now(), 't', NULL, repeat('v', 1048517));                     54000
             rowlock.schedule('i', now(), 't', 'k', 'v') FROM generate_series(1, 2);            23505
+            rowlock.reopen_intake('t', NULL);                                                  22023
+            rowlock.reopen_intake('t', 'infinity');                                            22023
             rowlock.open_intake(NULL);                                                         22023
             rowlock.open_intake(repeat('t', 240));                                             22023
             rowlock.open_intake('t' || i) FROM generate_series(0, 100) AS i;                   54000
@@ -436,7 +500,12 @@ class ScheduleTest {
         OutboxDatabase.run(shop.owner(), "GRANT USAGE ON SCHEMA rowlock TO guest");
         PostgresAccess guest = new PostgresAccess(shop.owner().url(), "guest", "guest");
 
-        assertThat(List.of("schedule('i', now(), 't', 1, 'v')", "cancel('i')", "open_intake('t')", "close_intake('t')"))
+        assertThat(List.of(
+                        "schedule('i', now(), 't', 1, 'v')",
+                        "cancel('i')",
+                        "open_intake('t')",
+                        "reopen_intake('t', now())",
+                        "close_intake('t')"))
                 .allSatisfy(call -> assertThatThrownBy(() -> OutboxDatabase.run(guest, "SELECT rowlock." + call))
                         .hasMessageStartingWith("42501"));
     }
