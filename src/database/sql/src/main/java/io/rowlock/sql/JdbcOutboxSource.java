@@ -6,6 +6,7 @@ import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.consumer.ConsumerProgress;
 import io.rowlock.broker.outbox.source.ConsumerPosition;
 import io.rowlock.broker.outbox.source.LogPosition;
+import io.rowlock.broker.outbox.source.LogStart;
 import io.rowlock.broker.outbox.source.OutboxChanges;
 import io.rowlock.broker.outbox.source.OutboxRow;
 import io.rowlock.broker.outbox.source.OutboxSource;
@@ -19,7 +20,6 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import io.rowlock.broker.outbox.source.LogStart;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
@@ -390,16 +390,17 @@ public final class JdbcOutboxSource implements OutboxSource {
     }
 
     @Override
-    public CompletionStage<Void> storeLogStarts(List<LogStart> starts) {
-        Object[] columns = {
+    public CompletionStage<Void> storeLogStarts(String clusterId, List<LogStart> starts) {
+        Object[] parameters = {
             starts.stream().map(LogStart::topic).toArray(String[]::new),
             starts.stream().mapToInt(LogStart::partition).toArray(),
-            starts.stream().mapToLong(LogStart::offset).toArray()
+            starts.stream().mapToLong(LogStart::offset).toArray(),
+            clusterId
         };
         return connections
                 .call(connection -> new SqlRevision(connections, connection).require() < REWIND_SQL_REVISION
                         ? List.of()
-                        : query(connection, "SELECT rowlock.replay_store_starts(?, ?, ?)", row -> true, columns))
+                        : query(connection, "SELECT rowlock.replay_store_starts(?, ?, ?, ?)", row -> true, parameters))
                 .thenAccept(rows -> {});
     }
 

@@ -70,7 +70,7 @@ BEGIN
         RAISE EXCEPTION 'The replay of group "%" cancels "%", but the first result of that call is unknown. Call rowlock.rewind again with '
             'cancel_result => true or false, which such calls then return', noted[1], cancelled_id
             USING ERRCODE = 'object_not_in_prerequisite_state',
-                HINT = 'Results are missing if the record was processed before release 2.0, by another role, or without this call.';
+                HINT = 'Results are missing if the record was processed before release 2.0, by another role, without this call, or with a deleted record.';
     END IF;
     RETURN first_result;
 END

@@ -111,9 +111,13 @@ END
 $$;
 
 -- The nodes call it after each survey of the consumers, so that a rewind knows of deleted records even if no consumer runs.
-CREATE OR REPLACE FUNCTION rowlock.replay_store_starts(topics text[], partitions integer[], log_starts bigint[]) RETURNS void
+CREATE OR REPLACE FUNCTION rowlock.replay_store_starts(topics text[], partitions integer[], log_starts bigint[], cluster text) RETURNS void
 LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp SET lock_timeout = '1s' SET enable_seqscan = off SET enable_bitmapscan = off SET jit = off AS $$
 BEGIN
+    -- A second cluster that has attached the database can have other topics of the same names.
+    IF EXISTS (SELECT FROM rowlock.outbox_relay WHERE singleton AND cluster_id <> cluster AND lease_until > clock_timestamp()) THEN
+        RETURN;
+    END IF;
     INSERT INTO rowlock.partition_start
     SELECT s.* FROM unnest($1, $2, $3) AS s (topic, partition, log_start) LEFT JOIN rowlock.partition_start AS known USING (topic, partition)
     WHERE s.log_start <> coalesce(known.log_start, 0) ORDER BY 1, 2

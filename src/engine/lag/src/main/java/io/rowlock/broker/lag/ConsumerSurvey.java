@@ -13,6 +13,7 @@ import io.rowlock.broker.consumer.ConsumerKind;
 import io.rowlock.broker.consumer.ConsumerProgress;
 import io.rowlock.broker.consumer.ConsumerStatus;
 import io.rowlock.broker.consumer.ConsumerStore;
+import io.rowlock.broker.outbox.source.LogStart;
 import io.rowlock.broker.outbox.source.OutboxSource;
 import io.rowlock.broker.peer.PeerRequests;
 import io.rowlock.broker.topic.DeadLetterTopics;
@@ -28,7 +29,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
-import io.rowlock.broker.outbox.source.LogStart;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -231,7 +231,10 @@ public record ConsumerSurvey(
                                 .after()
                                 .forEach((index, found) -> byDatabase
                                         .computeIfAbsent(each.getKey(), any -> new ArrayList<>())
-                                        .add(new LogStart(topic.name(), index, found.partition().logStartOffset())));
+                                        .add(new LogStart(
+                                                topic.name(),
+                                                index,
+                                                found.partition().logStartOffset())));
                     });
             return byDatabase;
         }

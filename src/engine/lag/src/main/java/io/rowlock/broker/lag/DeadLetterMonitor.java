@@ -5,6 +5,7 @@ import io.rowlock.broker.alert.AlertSink;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.cluster.link.LinkedTopic;
+import io.rowlock.broker.config.group.GroupSettings;
 import io.rowlock.broker.consumer.ConsumerProgress;
 import io.rowlock.broker.coordinator.store.group.CommittedOffset;
 import io.rowlock.broker.coordinator.store.group.CommittedOffsetQuery;
@@ -12,6 +13,7 @@ import io.rowlock.broker.coordinator.store.group.GroupStore;
 import io.rowlock.broker.partition.Partition;
 import io.rowlock.broker.partition.PartitionView;
 import io.rowlock.broker.partition.ReplicaManager;
+import io.rowlock.broker.topic.DeadLetterTopics;
 import io.rowlock.ports.Scheduler;
 import io.rowlock.ports.async.OutageLogger;
 import io.rowlock.ports.async.PeriodicTask;
@@ -23,8 +25,6 @@ import java.util.Comparator;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import io.rowlock.broker.config.group.GroupSettings;
-import io.rowlock.broker.topic.DeadLetterTopics;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -100,9 +100,9 @@ public final class DeadLetterMonitor {
     private Map<TopicInfo, List<Partition>> findPartitions() {
         MetadataImage image = survey.image().get();
         Map<TopicInfo, List<Partition>> byTopic = new LinkedHashMap<>();
-        GroupSettings.DeadLetters settings = survey.settings().get().groupDefaults().settings().share().deadLetters();
-        detector.among(partitions.all().toList(), name -> DeadLetterTopics.isDefaultName(name, settings))
-                .stream()
+        GroupSettings.DeadLetters settings =
+                survey.settings().get().groupDefaults().settings().share().deadLetters();
+        detector.among(partitions.all().toList(), name -> DeadLetterTopics.isDefaultName(name, settings)).stream()
                 .collect(Collectors.groupingBy(partition -> partition.key().id().topicId()))
                 .forEach((id, ofTopic) -> {
                     TopicInfo topic = image.topic(id);

@@ -7,6 +7,7 @@ import io.rowlock.broker.consumer.ConsumerProgress;
 import io.rowlock.broker.consumer.ConsumerStore;
 import io.rowlock.broker.consumer.TooManyOffsetsException;
 import io.rowlock.broker.outbox.source.DatabaseConsumers;
+import io.rowlock.broker.outbox.source.LogStart;
 import io.rowlock.ports.Clock;
 import io.rowlock.ports.Scheduler;
 import io.rowlock.ports.async.OutageLogger;
@@ -19,11 +20,9 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Optional;
-import java.util.function.Supplier;
-import io.rowlock.broker.outbox.source.LogStart;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -34,6 +33,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -161,7 +161,8 @@ public final class ProgressReader {
         }
         return Stages.limit(
                 source.call(() -> source.consumers.storeLogStarts(starts))
-                        .handle((stored, failure) -> Optional.ofNullable(failure).map(OutageLogger::reason)),
+                        .handle((stored, failure) ->
+                                Optional.ofNullable(failure).map(OutageLogger::reason)),
                 scheduler,
                 TIMEOUT,
                 () -> Optional.of(NO_RESPONSE));
@@ -243,7 +244,10 @@ public final class ProgressReader {
             return List.of();
         };
         return Stages.limit(
-                        source.call(() -> source.consumers.progress(topics)), scheduler, TIMEOUT, () -> failed.apply(NO_RESPONSE))
+                        source.call(() -> source.consumers.progress(topics)),
+                        scheduler,
+                        TIMEOUT,
+                        () -> failed.apply(NO_RESPONSE))
                 .exceptionallyCompose(failure -> hasTooManyOffsets(failure)
                         ? CompletableFuture.failedFuture(failure)
                         : CompletableFuture.completedFuture(failed.apply(OutageLogger.reason(failure))));

@@ -41,7 +41,8 @@ final class UnopenedIntakes {
         this.partitions = partitions;
         this.survey = survey;
         this.detector = new PartitionsByHeader(inspector, survey.clock(), HEADERS);
-        OutageLogger outage = new OutageLogger(survey.clock(), LOG, "Finding the readers of scheduling topics").periodic();
+        OutageLogger outage =
+                new OutageLogger(survey.clock(), LOG, "Finding the readers of scheduling topics").periodic();
         this.checks = new PeriodicTask(
                 scheduler, () -> ConsumerMonitor.INTERVAL, () -> check().thenRun(outage::succeeded), outage::failed);
     }
@@ -60,7 +61,9 @@ final class UnopenedIntakes {
             Iterator<List<TopicInfo>> parts = ProgressReader.inParts(topics).iterator();
             return Stages.repeat(
                             survey.thread(),
-                            () -> parts.hasNext() ? addUnopened(parts.next(), found) : CompletableFuture.completedFuture(false))
+                            () -> parts.hasNext()
+                                    ? addUnopened(parts.next(), found)
+                                    : CompletableFuture.completedFuture(false))
                     .thenRun(() -> unopened = found);
         });
     }
@@ -68,8 +71,10 @@ final class UnopenedIntakes {
     /** The source cluster delivers the records of a link's topic. */
     private List<TopicInfo> findTopics() {
         MetadataImage image = survey.image().get();
-        List<Partition> candidates =
-                partitions.all().filter(each -> each.key().topic().endsWith(SUFFIX)).toList();
+        List<Partition> candidates = partitions
+                .all()
+                .filter(each -> each.key().topic().endsWith(SUFFIX))
+                .toList();
         return detector.among(candidates, name -> false).stream()
                 .map(each -> each.key().id().topicId())
                 .distinct()
@@ -82,8 +87,10 @@ final class UnopenedIntakes {
     private CompletionStage<Boolean> addUnopened(List<TopicInfo> topics, List<UUID> found) {
         return survey.reader().read(topics).thenApply(reading -> {
             topics.stream()
-                    .filter(topic -> reading.unreadDatabases().isEmpty() && !reading.unreadTopics().contains(topic.id()))
-                    .filter(topic -> reading.of(topic).stream().noneMatch(each -> each.id().kind() == ConsumerKind.INTAKE))
+                    .filter(topic -> reading.unreadDatabases().isEmpty()
+                            && !reading.unreadTopics().contains(topic.id()))
+                    .filter(topic -> reading.of(topic).stream()
+                            .noneMatch(each -> each.id().kind() == ConsumerKind.INTAKE))
                     .forEach(topic -> found.add(topic.id()));
             return true;
         });
@@ -98,7 +105,8 @@ final class UnopenedIntakes {
                 alerts.report(
                         AlertKind.SINK_PROBLEM,
                         name,
-                        "No database reads the scheduling topic " + name + ", so its new records are not delivered, and will expire."
+                        "No database reads the scheduling topic " + name
+                                + ", so its new records are not delivered, and will expire."
                                 + " Call rowlock.open_intake('" + name.substring(0, name.length() - SUFFIX.length())
                                 + "') in one database, or delete the topic if you no longer use it.");
             }

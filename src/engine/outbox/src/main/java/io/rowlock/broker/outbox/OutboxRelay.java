@@ -12,6 +12,7 @@ import io.rowlock.broker.metrics.BrokerMetrics;
 import io.rowlock.broker.metrics.MetricSink;
 import io.rowlock.broker.outbox.sink.SinkRunner;
 import io.rowlock.broker.outbox.source.DatabaseConsumers;
+import io.rowlock.broker.outbox.source.LogStart;
 import io.rowlock.broker.outbox.source.OutboxSource;
 import io.rowlock.broker.outbox.source.TopicConsumers;
 import io.rowlock.ports.async.ConfinedExecutor;
@@ -19,7 +20,6 @@ import io.rowlock.ports.async.OutageLogger;
 import io.rowlock.ports.async.Stages;
 import java.time.Duration;
 import java.util.List;
-import io.rowlock.broker.outbox.source.LogStart;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -265,7 +265,7 @@ public final class OutboxRelay implements DatabaseConsumers {
 
     @Override
     public CompletionStage<Void> storeLogStarts(List<LogStart> starts) {
-        return query(() -> source.storeLogStarts(starts));
+        return query(() -> source.storeLogStarts(environment.image().get().clusterId(), starts));
     }
 
     /** The first attempt fails if the database has restarted since the connection's last use. */

@@ -252,7 +252,8 @@ final class SinkSession {
                                 (plan, mapper) -> results.forEach((partition, result) -> {
                                     plan.add(partition, result, mapper);
                                     progress.onRead(partition, result.lastStableOffset(), began);
-                                    settlement.onRead(partition, result.lastStableOffset() + result.unstableOffsets(), began);
+                                    settlement.onRead(
+                                            partition, result.lastStableOffset() + result.unstableOffsets(), began);
                                 })),
                         thread)
                 .thenComposeAsync(plan -> write(topic, plan).thenApply(turn -> noteProgress(topic, plan, turn)), thread)

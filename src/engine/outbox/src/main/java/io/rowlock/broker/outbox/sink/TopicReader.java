@@ -94,7 +94,10 @@ final class TopicReader {
                         .setMaxBytes(maxBytes)
                         .setWakeUpNodeId(wantsWakeUp ? environment.nodeId() : -1)
                         .setPartitions(led);
-                Read read = new Read(request, environment.clock().monotonicNanos(), send(leader, request).toCompletableFuture());
+                Read read = new Read(
+                        request,
+                        environment.clock().monotonicNanos(),
+                        send(leader, request).toCompletableFuture());
                 reads.put(leader, read);
                 started.add(read.response());
             }

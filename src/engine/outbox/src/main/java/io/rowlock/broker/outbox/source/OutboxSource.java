@@ -127,7 +127,7 @@ public interface OutboxSource {
     CompletionStage<List<ConsumerProgress>> progress(String name, List<TopicInfo> topics);
 
     /** Stores what {@code rowlock.rewind} must know about deleted records. It may be called like {@link #consumersOf}. */
-    default CompletionStage<Void> storeLogStarts(List<LogStart> starts) {
+    default CompletionStage<Void> storeLogStarts(String clusterId, List<LogStart> starts) {
         return CompletableFuture.completedFuture(null);
     }
 

@@ -98,6 +98,7 @@ public record SinkChanges(
     }
 
     public SinkChanges with(Times newTimes) {
-        return new SinkChanges(topicId, positions, commands, cleared, rows, parked, compacted, retried, behind, newTimes);
+        return new SinkChanges(
+                topicId, positions, commands, cleared, rows, parked, compacted, retried, behind, newTimes);
     }
 }
