@@ -3,6 +3,7 @@ package io.rowlock.connector;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.embedded.EmbeddedBroker;
+import io.rowlock.testkit.wait.Wait;
 import io.smallrye.mutiny.Multi;
 import io.smallrye.reactive.messaging.keyed.KeyValueExtractor;
 import io.smallrye.reactive.messaging.keyed.Keyed;
@@ -246,6 +247,57 @@ class RowlockRecordTypesTest extends RecordTypesContract {
             assertThat(application.bean(Counted.class).next(2 * keys.length)).contains("0" + 1, "999" + 1);
         } finally {
             System.clearProperty(property);
+        }
+    }
+
+    /** Ends a key's stream at its second payload. */
+    @ApplicationScoped
+    static class Pairs {
+
+        @Incoming("in")
+        @Outgoing("counted")
+        Multi<String> two(KeyedMulti<String, String> ofOneKey) {
+            return ofOneKey.select().first(2);
+        }
+    }
+
+    @Test
+    void aChannelIsNotReadyWhileAKeyWaitsForAStream(EmbeddedBroker broker) throws Exception {
+        Topics topics = new Topics(broker);
+        topics.write("topic", Topics.numbers(0, 257));
+        Map<String, String> config =
+                config(broker, "throttled.unprocessed-record-max-age.ms", "100", "auto.commit.interval.ms", "50");
+        try (Application application = Application.start(config, Pairs.class, Counted.class)) {
+            assertThat(application.bean(Counted.class).next(256)).doesNotContain("256");
+            Wait.until("the channel is not ready", () -> !application.isReady());
+
+            topics.write("topic", "0");
+            assertThat(application.bean(Counted.class).next(2)).containsExactly("0", "256");
+            Wait.until("the channel is ready again", application::isReady);
+        }
+    }
+
+    @ApplicationScoped
+    static class Chained {
+
+        @Incoming("in")
+        @Outgoing("doubled")
+        String twice(String item) {
+            return item + item;
+        }
+
+        @Incoming("doubled")
+        @Outgoing("counted")
+        Multi<String> items(KeyedMulti<String, String> itemsOfOne) {
+            return itemsOfOne.map(item -> itemsOfOne.key() + " has " + item);
+        }
+    }
+
+    @Test
+    void keyedStreamsTakeTheResultsOfAnEarlierMethod(EmbeddedBroker broker) throws Exception {
+        new Topics(broker).write("topic", "a");
+        try (Application application = Application.start(config(broker), Chained.class, Counted.class)) {
+            assertThat(application.bean(Counted.class).next(1)).containsExactly("a has aa");
         }
     }
 

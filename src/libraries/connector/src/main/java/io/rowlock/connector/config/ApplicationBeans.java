@@ -18,6 +18,7 @@ import io.rowlock.connector.serde.SerdeWorker;
 import io.rowlock.connector.serde.UnknownTypes;
 import io.rowlock.connector.serde.UserClasses;
 import io.rowlock.connector.support.ChannelSupervisor;
+import io.rowlock.connector.support.KeyedStreams;
 import io.smallrye.common.annotation.Identifier;
 import jakarta.enterprise.context.Dependent;
 import jakarta.enterprise.inject.Any;
@@ -73,12 +74,19 @@ public class ApplicationBeans {
     Instance<ChannelSupervisor> supervisors;
 
     @Inject
+    KeyedStreams keyedStreams;
+
+    @Inject
     BeanManager manager;
 
     private @Nullable ChannelSignatures signatures;
 
     public ChannelSupervisor supervisor() {
         return supervisors.isResolvable() ? supervisors.get() : ChannelSupervisor.NONE;
+    }
+
+    public KeyedStreams keyedStreams() {
+        return keyedStreams;
     }
 
     public String defaultGroupProtocol() {

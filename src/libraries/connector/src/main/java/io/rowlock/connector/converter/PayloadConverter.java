@@ -10,6 +10,7 @@ import io.rowlock.connector.compat.ForeignTypes;
 import io.rowlock.connector.config.ChannelSignatures;
 import io.rowlock.connector.queue.QueueBatch;
 import io.rowlock.connector.support.ApiAccess;
+import io.rowlock.connector.support.KeyedStreams;
 import io.smallrye.mutiny.Uni;
 import io.smallrye.reactive.messaging.MessageConverter;
 import io.smallrye.reactive.messaging.keyed.KeyValueExtractor;
@@ -37,10 +38,10 @@ public class PayloadConverter implements MessageConverter {
     private @Nullable KeyedMultiConverter keyed;
 
     @Inject
-    void initialize(BeanManager beans, Instance<KeyValueExtractor> extractors) {
+    void initialize(BeanManager beans, Instance<KeyValueExtractor> extractors, KeyedStreams streams) {
         reader = new RecordConverter();
         signatures = new ChannelSignatures(beans);
-        keyed = new KeyedMultiConverter(reader, signatures, extractors);
+        keyed = new KeyedMultiConverter(reader, signatures, extractors, streams);
     }
 
     @Override
@@ -94,12 +95,12 @@ public class PayloadConverter implements MessageConverter {
     }
 
     private @Nullable Message<?> convertAll(Message<?> in, Type target) {
+        if (isKeyed(in, target)) {
+            return Objects.requireNonNull(keyed).convert(in, sources(in).get(0));
+        }
         RecordConverter records = Objects.requireNonNull(reader);
         Type wanted = Objects.requireNonNull(signatures)
                 .genericType(sources(in).get(0).getChannel(), target);
-        if (isKeyed(in, target)) {
-            return Objects.requireNonNull(keyed).convert(in, sources(in).get(0), wanted);
-        }
         if (!isBatch(in)) {
             return in.withPayload(records.read(sources(in).get(0), wanted));
         }

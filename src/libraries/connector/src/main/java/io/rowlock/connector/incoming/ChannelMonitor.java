@@ -7,6 +7,8 @@ import io.rowlock.connector.observability.ChannelHealth;
 import io.rowlock.connector.observability.ChannelMetrics;
 import io.rowlock.connector.observability.ClientMeters;
 import io.rowlock.connector.sql.DatabaseWatch;
+import io.rowlock.connector.support.KeyedStreams;
+import io.smallrye.mutiny.infrastructure.Infrastructure;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -26,8 +28,10 @@ final class ChannelMonitor {
     private final ChannelMetrics metrics;
     private final ClientMeters meters;
     private final @Nullable StreamResults results;
+    private final KeyedStreams keyed;
     private final @Nullable DatabaseWatch watch;
     private @Nullable String lastWarning;
+    private boolean lacksStreams;
 
     ChannelMonitor(
             ConnectorAttributesIncomingConfiguration config,
@@ -35,6 +39,7 @@ final class ChannelMonitor {
             ChannelMetrics metrics,
             ClientMeters meters,
             @Nullable StreamResults results,
+            KeyedStreams keyed,
             @Nullable DatabaseWatch watch) {
         this.name = config.getChannel();
         this.warningAge = Duration.ofMillis(config.getThrottledUnprocessedRecordMaxAgeMs());
@@ -42,6 +47,7 @@ final class ChannelMonitor {
         this.metrics = metrics;
         this.meters = meters;
         this.results = results;
+        this.keyed = keyed;
         this.watch = watch;
     }
 
@@ -49,7 +55,7 @@ final class ChannelMonitor {
         health.stall(sources.stream()
                 .flatMap(source -> source.stall().stream())
                 .findAny()
-                .orElse(null));
+                .orElse(checkKeyedStreams()));
         metrics.oldest(
                 oldest(sources, Duration.ZERO).map(DeliveredRecord::startNanos).orElse(null));
         List<Blockage> blockages = sources.stream()
@@ -77,6 +83,23 @@ final class ChannelMonitor {
                 .filter(Objects::nonNull)
                 .findFirst()
                 .orElse(null));
+    }
+
+    /** Returns why a record cannot enter its stream, or null. */
+    private @Nullable String checkKeyedStreams() {
+        boolean wasLogged = lacksStreams;
+        lacksStreams = !warningAge.isZero() && keyed.hasWaited(name, warningAge);
+        if (!lacksStreams) {
+            return null;
+        }
+        String reason = "a record has waited " + warningAge.toMillis()
+                + " ms for the KeyedMulti of its key, and holds back all commits."
+                + " At most " + Infrastructure.getBufferSizeS() + " streams can be open."
+                + " End idle streams, or raise the system property mutiny.buffer-size.s";
+        if (!wasLogged) {
+            LOG.log(System.Logger.Level.ERROR, "Channel {0}: {1}", name, reason);
+        }
+        return reason;
     }
 
     private static void reportToCluster(ChannelSource source) {

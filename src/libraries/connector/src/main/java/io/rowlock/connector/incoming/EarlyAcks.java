@@ -1,6 +1,7 @@
 package io.rowlock.connector.incoming;
 
 import io.rowlock.connector.config.Receivers;
+import io.rowlock.connector.support.KeyedStreams;
 import io.rowlock.ports.SystemClock;
 import io.smallrye.mutiny.Multi;
 import java.util.List;
@@ -31,12 +32,13 @@ public final class EarlyAcks {
 
     /** Returns null unless the channel's records are acknowledged early. The runtime creates the later channels after this call. */
     @Nullable
-    StreamResults resultsOf(String channel, Receivers receivers, Consumer<Throwable> onFailure) {
+    StreamResults resultsOf(String channel, Receivers receivers, KeyedStreams keyed, Consumer<Throwable> onFailure) {
         if (!appliesTo(channel, receivers)) {
             return null;
         }
         Set<String> watched = receivers.resultChannels(declared.contains(channel));
-        StreamResults results = new StreamResults(receivers.lastOf(watched), new SystemClock(), onFailure);
+        StreamResults results = new StreamResults(
+                receivers.lastOf(watched), new SystemClock(), () -> keyed.waitingSinceNanos(channel), onFailure);
         watched.forEach(name -> byResultChannel
                 .computeIfAbsent(name, any -> new CopyOnWriteArrayList<>())
                 .add(results));

@@ -133,7 +133,7 @@ public final class IncomingChannel implements Inbound {
         commitsInTransactions = receivers.commitInTransactions();
         commitsOffsets = CommitStrategy.of(config) != CommitStrategy.IGNORE || commitsInTransactions;
         results = CommitStrategy.of(config) == CommitStrategy.THROTTLED
-                ? earlyAcks.resultsOf(name, receivers, this::failResult)
+                ? earlyAcks.resultsOf(name, receivers, beans.keyedStreams(), this::failResult)
                 : null;
         worker = new SerdeWorker(name);
         RecordDecoder decoder = beans.decoder(config, attributes, worker);
@@ -170,7 +170,7 @@ public final class IncomingChannel implements Inbound {
                         exactlyOnce.database(),
                         metrics,
                         shared.meters());
-        monitor = new ChannelMonitor(config, health, metrics, shared.meters(), results, watch);
+        monitor = new ChannelMonitor(config, health, metrics, shared.meters(), results, beans.keyedStreams(), watch);
         Subscription topics = TopicSelection.of(config, failures.outputTopics());
         main = newSource(mainSettings(), CommitStrategy.of(config), topics, listener());
         retryGroups = new RetryGroups(group, failures.retryTopics());

@@ -7,9 +7,11 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.eclipse.microprofile.reactive.messaging.Message;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +29,7 @@ final class StreamResults {
     private static final int PENDING_MAX = 100_000;
 
     private final Clock clock;
+    private final Supplier<@Nullable Long> waitingSinceNanos;
     private final Consumer<Throwable> onFailure;
     private final boolean hasLastChannels;
     private final Set<String> unwatched;
@@ -38,11 +41,19 @@ final class StreamResults {
     private int openStreams;
     private @Nullable Long brokenAtNanos;
 
-    /** @param onFailure receives the reason of a result's nack */
-    StreamResults(Set<String> lastChannels, Clock clock, Consumer<Throwable> onFailure) {
+    /**
+     * @param waitingSinceNanos returns when the oldest record arrived that is acknowledged but has no stream yet, or null
+     * @param onFailure receives the reason of a result's nack
+     */
+    StreamResults(
+            Set<String> lastChannels,
+            Clock clock,
+            Supplier<@Nullable Long> waitingSinceNanos,
+            Consumer<Throwable> onFailure) {
         this.unwatched = new HashSet<>(lastChannels);
         this.hasLastChannels = !lastChannels.isEmpty();
         this.clock = clock;
+        this.waitingSinceNanos = waitingSinceNanos;
         this.onFailure = onFailure;
     }
 
@@ -94,11 +105,16 @@ final class StreamResults {
         }
     }
 
-    /** Returns the time up to which acks may be committed. A result that waits for a broker holds it back. */
+    /** Returns the time up to which acks may be committed. A result that waits for a broker holds it back, and so does a record that waits for its stream. */
     synchronized long horizonNanos() {
         long limit = brokenAtNanos == null ? clock.monotonicNanos() : brokenAtNanos;
         long oldest = pending.values().stream().findFirst().orElse(limit);
-        return (oldest - limit < 0 ? oldest : limit) - TRAIL.toNanos();
+        long waiting = Objects.requireNonNullElse(waitingSinceNanos.get(), limit);
+        return earlier(limit, earlier(oldest, waiting)) - TRAIL.toNanos();
+    }
+
+    private static long earlier(long nanos, long otherNanos) {
+        return otherNanos - nanos < 0 ? otherNanos : nanos;
     }
 
     /** Whether a result has been unacknowledged for this long. It holds back all commits. */

@@ -6,6 +6,7 @@ import io.rowlock.connector.compat.ForeignTypes;
 import io.rowlock.connector.config.ApplicationBeans;
 import io.rowlock.connector.config.MethodChannels;
 import io.rowlock.connector.converter.PayloadConverter;
+import io.rowlock.connector.support.KeyedStreams;
 import io.smallrye.reactive.messaging.providers.connectors.ExecutionHolder;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.inject.spi.AnnotatedMethod;
@@ -31,6 +32,7 @@ public class ConnectorExtension implements Extension {
         List<Class<?>> beans = new ArrayList<>(List.of(
                 ExecutionHolder.class,
                 ApplicationBeans.class,
+                KeyedStreams.class,
                 PayloadConverter.class,
                 RowlockConnector.class,
                 Server.class,

@@ -2,6 +2,7 @@ package io.rowlock.quarkus.deployment;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.quarkus.arc.deployment.AdditionalBeanBuildItem;
+import io.quarkus.arc.deployment.AnnotationsTransformerBuildItem;
 import io.quarkus.arc.deployment.UnremovableBeanBuildItem;
 import io.quarkus.deployment.IsTest;
 import io.quarkus.deployment.annotations.BuildProducer;
@@ -14,10 +15,12 @@ import io.quarkus.smallrye.reactivemessaging.deployment.items.ConnectorBuildItem
 import io.quarkus.smallrye.reactivemessaging.deployment.items.ConnectorManagedChannelBuildItem;
 import io.quarkus.smallrye.reactivemessaging.deployment.items.OrphanChannelBuildItem;
 import io.rowlock.connector.attribute.ConnectorAttributes;
+import io.rowlock.connector.cdi.KeyedStreamInterceptor;
 import io.rowlock.quarkus.companion.CompanionProducer;
 import io.rowlock.quarkus.runtime.ExtensionDefaults;
 import io.rowlock.quarkus.runtime.testing.TestChannels;
 import io.rowlock.quarkus.runtime.testing.TestDatabases;
+import io.smallrye.reactive.messaging.keyed.KeyedMulti;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -81,6 +84,15 @@ public class RowlockProcessor {
                 DotName.createSimple("io.smallrye.reactive.messaging.ClientCustomizer"),
                 DotName.createSimple("org.apache.kafka.clients.producer.ProducerInterceptor"),
                 DotName.createSimple("io.quarkus.tls.TlsConfigurationRegistry"));
+    }
+
+    @BuildStep
+    AnnotationsTransformerBuildItem observeKeyedStreams() {
+        return SqlProcessor.bind(
+                KeyedStreamInterceptor.Binding.class,
+                method -> SqlProcessor.isIncoming(method)
+                        && method.parametersCount() == 1
+                        && method.parameterType(0).name().equals(DotName.createSimple(KeyedMulti.class)));
     }
 
     @BuildStep

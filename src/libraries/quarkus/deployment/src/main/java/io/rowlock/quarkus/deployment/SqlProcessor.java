@@ -92,20 +92,21 @@ public class SqlProcessor {
         }
     }
 
-    private static AnnotationsTransformerBuildItem bind(
-            Class<? extends Annotation> binding, Predicate<MethodInfo> methods) {
+    static AnnotationsTransformerBuildItem bind(Class<? extends Annotation> binding, Predicate<MethodInfo> methods) {
         return new AnnotationsTransformerBuildItem(
                 AnnotationTransformation.forMethods().whenMethod(methods).transform(method -> method.add(binding)));
     }
 
+    static boolean isIncoming(MethodInfo method) {
+        return INCOMING.stream().anyMatch(method::hasDeclaredAnnotation);
+    }
+
     private static boolean isReactiveIncoming(MethodInfo method) {
-        return INCOMING.stream().anyMatch(method::hasDeclaredAnnotation)
-                && method.returnType().name().equals(UNI)
-                && !Modifier.isPrivate(method.flags());
+        return isIncoming(method) && method.returnType().name().equals(UNI) && !Modifier.isPrivate(method.flags());
     }
 
     private static boolean isTransactionalIncoming(MethodInfo method) {
-        return INCOMING.stream().anyMatch(method::hasDeclaredAnnotation)
+        return isIncoming(method)
                 && (method.hasDeclaredAnnotation(TRANSACTIONAL)
                         || method.declaringClass().hasDeclaredAnnotation(TRANSACTIONAL));
     }

@@ -6,11 +6,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.quarkus.test.QuarkusUnitTest;
 import io.rowlock.connector.Record;
 import io.rowlock.connector.Serializer;
+import io.rowlock.connector.support.KeyedStreams;
 import io.rowlock.quarkus.ObjectMapperDeserializer;
 import io.rowlock.quarkus.test.RowlockCompanion;
 import io.rowlock.testkit.tier.SafetyTier;
+import io.rowlock.testkit.wait.Wait;
 import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
+import io.smallrye.reactive.messaging.keyed.KeyedMulti;
 import io.smallrye.reactive.messaging.providers.extension.HealthCenter;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
@@ -18,6 +21,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.IntStream;
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.reactive.messaging.Channel;
 import org.eclipse.microprofile.reactive.messaging.Emitter;
@@ -86,6 +90,12 @@ class ZeroConfigurationTest {
             return Uni.createFrom().item(sku);
         }
 
+        @Incoming("visits")
+        @Outgoing("greetings")
+        Multi<String> greet(KeyedMulti<String, String> ofOneVisitor) {
+            return ofOneVisitor.select().first(2);
+        }
+
         @Incoming("counts")
         void count(List<Integer> batch) {
             counts.addAll(batch);
@@ -105,6 +115,9 @@ class ZeroConfigurationTest {
 
     @Inject
     HealthCenter health;
+
+    @Inject
+    KeyedStreams keyed;
 
     @BeforeEach
     void allowForASlowMachine() {
@@ -156,6 +169,16 @@ class ZeroConfigurationTest {
         companion.awaitCaughtUp(config.getValue("quarkus.application.name", String.class), "counts");
 
         assertThat(shop.counts).containsExactly(1, 2);
+    }
+
+    @Test
+    void noticesAKeyThatWaitsForAStream() {
+        IntStream.rangeClosed(0, 256).forEach(visitor -> companion.send("visits", "v" + visitor, "hello"));
+
+        companion.awaitRecords("greetings", 256, String.class);
+        Wait.until("the last key waits", () -> keyed.waitingSinceNanos("visits") != null);
+        companion.send("visits", "v0", "again");
+        Wait.until("it has a stream", () -> keyed.waitingSinceNanos("visits") == null);
     }
 
     @Test
