@@ -132,6 +132,13 @@ final class RebuildReport {
                 lines.add(topic.name() + ": its latest settings. It retains all records until you configure it. Last"
                         + " known: " + (known.isEmpty() ? "none" : settings(known)) + ".");
             }
+            if (LinkedTopic.isSealed(topics.get(i).configs())
+                    && (stored == null || !LinkedTopic.isSealed(stored.configs()))) {
+                lines.add(
+                        topic.name() + ": whether it is a mirror topic. A link selects it, so it is sealed. Delete it,"
+                                + " and the link copies it again. To write to it here, run rowlock link unseal "
+                                + topic.name() + ".");
+            }
             for (PartitionInfo partition : topics.get(i).partitions()) {
                 if (!topic.hasDirectory(partition.index()) && Collections.disjoint(partition.replicas(), awaited)) {
                     lines.add(topic.name() + "-" + partition.index()

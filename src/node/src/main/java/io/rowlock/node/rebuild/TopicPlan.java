@@ -3,6 +3,7 @@ package io.rowlock.node.rebuild;
 import io.rowlock.broker.cluster.image.PartitionInfo;
 import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.cluster.image.TopicNames;
+import io.rowlock.broker.cluster.link.LinkedTopic;
 import io.rowlock.log.check.LogFormats;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -80,8 +81,10 @@ final class TopicPlan {
      * Builds the topic. A node that has a directory and is not a stored replica joins during the recovery.
      *
      * @param absentNodes the nodes without an inventory, which may hold the partitions that no other node has
+     * @param isSelected whether a link selects the topic. It may then have become a mirror topic after the snapshot, and two clusters
+     *     would accept its writes unless it is sealed
      */
-    TopicInfo build(boolean snapshotCurrent, List<Integer> absentNodes) {
+    TopicInfo build(boolean snapshotCurrent, List<Integer> absentNodes, boolean isSelected) {
         List<PartitionInfo> known = stored == null ? List.of() : stored.partitions();
         int count = Math.max(known.size(), holders.isEmpty() ? 0 : holders.lastKey() + 1);
         List<PartitionInfo> partitions = IntStream.range(0, count)
@@ -95,6 +98,9 @@ final class TopicPlan {
         Map<String, String> settings = new HashMap<>(stored == null ? Map.of() : stored.configs());
         if (stored == null || !snapshotCurrent) {
             settings.putAll(RETAIN_EVERYTHING);
+            if (isSelected && !LinkedTopic.isLinked(settings)) {
+                settings = LinkedTopic.withSeal(settings, true);
+            }
         }
         return new TopicInfo(
                 id, name, stored == null ? TopicNames.isInternal(name) : stored.internal(), partitions, settings);

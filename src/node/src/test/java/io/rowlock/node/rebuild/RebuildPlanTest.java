@@ -22,12 +22,17 @@ import io.rowlock.broker.cluster.link.LinkedTopic;
 import io.rowlock.broker.cluster.store.TimelinePosition;
 import io.rowlock.log.check.LogFormats;
 import io.rowlock.node.rebuild.Inventory.Replica;
+import io.rowlock.protocol.link.LinkSettingNames;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class RebuildPlanTest {
 
@@ -69,6 +74,32 @@ class RebuildPlanTest {
                     .contains("segment.ms=60000, link dr (copying)", "dr: paused, source cluster primary")
                     .doesNotContain("rowlock.link", "the-password");
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+        running,     true,  late
+        paused,      false, late orders
+        failed-over, false, ''
+        """)
+    void aTopicThatMayHaveBecomeAMirrorTopicIsSealed(String mode, boolean current, String sealed) {
+        List<String> link =
+                List.of(mode, "primary", LinkSettingNames.TOPICS, ".*", LinkSettingNames.TOPICS_EXCLUDE, "local");
+        MetadataImage snapshot = MetadataSnapshot.image(
+                CLUSTER,
+                10,
+                List.of(STORED),
+                Samples.OVERRIDES,
+                MetadataEntries.of(Map.of("link", Map.of(List.of("dr"), link))));
+        Replica local = new Replica("local", new UUID(3, 3), 0, 0);
+        Inventory node = node(1, mark(11), snapshot, current, orders(0), new Replica("late", OTHER, 0, 0), local);
+
+        assertThat(plan(DEFAULTS, node).topics().stream()
+                        .filter(topic -> LinkedTopic.isSealed(topic.configs()))
+                        .map(TopicInfo::name)
+                        .collect(Collectors.joining(" ")))
+                .isEqualTo(sealed);
+        assertThat(dryRun(DEFAULTS, node).contains("rowlock link unseal late")).isEqualTo(!sealed.isEmpty());
     }
 
     @Test
