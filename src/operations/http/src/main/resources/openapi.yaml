@@ -2490,6 +2490,9 @@ components:
         replace:
           description: Whether to delete a topic that has that name.
           type: [boolean, 'null']
+        skipBacklog:
+          description: Whether SQL consumers that have read a re-created topic may skip records.
+          type: [boolean, 'null']
     NewTopic:
       type: object
       required: [name]

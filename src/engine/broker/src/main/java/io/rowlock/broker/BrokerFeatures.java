@@ -9,6 +9,7 @@ import io.rowlock.broker.assembly.BrokerLease;
 import io.rowlock.broker.assembly.FeatureAssembly;
 import io.rowlock.broker.backup.BackupAssembly;
 import io.rowlock.broker.backup.TopicRestoreAssembly;
+import io.rowlock.broker.backup.undo.BacklogCheck;
 import io.rowlock.broker.balancer.BalancerAssembly;
 import io.rowlock.broker.coordinator.store.CoordinatorStore;
 import io.rowlock.broker.demotion.DemotionAssembly;
@@ -121,7 +122,8 @@ final class BrokerFeatures {
                 new RepairAssembly(node),
                 backup,
                 deletions,
-                new TopicRestoreAssembly(node, backup, autoCreation, deletions::delete),
+                new TopicRestoreAssembly(
+                        node, backup, autoCreation, deletions::delete, new BacklogCheck(deletions::progress)),
                 new ErasureAssembly(node, backup, inputs.config().backup()),
                 consumers,
                 new OffsetsTopicAssembly(node, store, autoCreation),

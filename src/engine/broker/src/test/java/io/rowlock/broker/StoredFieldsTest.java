@@ -538,7 +538,7 @@ class StoredFieldsTest {
     @ValueSource(booleans = {false, true})
     void topicRestore(boolean replaces) {
         TopicRestore.Status status = new TopicRestore.Status(TopicRestore.Phase.CREATING, 3, "late", 4);
-        TopicRestore job = new TopicRestore("orders", A, B, "s", replaces ? C : null, 1, 2, status);
+        TopicRestore job = new TopicRestore("orders", A, B, "s", replaces ? C : null, 1, 2, status, false);
         new TopicRestore(
                         "orders",
                         A,
@@ -547,7 +547,8 @@ class StoredFieldsTest {
                         job.replaces(),
                         1,
                         2,
-                        new TopicRestore.Status(TopicRestore.Phase.COPYING, 0, "", 0))
+                        new TopicRestore.Status(TopicRestore.Phase.COPYING, 0, "", 0),
+                        false)
                 .store(entries, status);
 
         List<String> key = fields(constant(TopicRestore.class, "KEY"), "topic=orders");
@@ -566,8 +567,12 @@ class StoredFieldsTest {
                         "phase=CREATING",
                         "copiedBytes=3",
                         "problem=late",
-                        "manifest=4"),
+                        "manifest=4",
+                        "skipsBacklog=false"),
                 Map.of("orders", job));
+        List<String> ofRelease = List.of(A.toString(), B.toString(), "s", "", "1", "2", "CREATING", "3", "late", "4");
+        assertThat(decoded(TopicRestore.STORED, key, ofRelease))
+                .isEqualTo(Map.of("orders", new TopicRestore("orders", A, B, "s", null, 1, 2, status, true)));
     }
 
     @ParameterizedTest

@@ -7,6 +7,7 @@ import io.rowlock.broker.api.RequestContext;
 import io.rowlock.broker.assembly.ApiRegistry;
 import io.rowlock.broker.assembly.BrokerContext;
 import io.rowlock.broker.assembly.FeatureAssembly;
+import io.rowlock.broker.backup.undo.BacklogCheck;
 import io.rowlock.broker.backup.undo.RestoreFinisher;
 import io.rowlock.broker.backup.undo.RestoreRequests;
 import io.rowlock.broker.backup.undo.TopicDeletions;
@@ -35,20 +36,25 @@ public final class TopicRestoreAssembly implements FeatureAssembly {
     private final @Nullable Parts parts;
 
     public TopicRestoreAssembly(
-            BrokerContext node, BackupAssembly backup, TopicService topics, TopicDeleter.Deletion lastStep) {
+            BrokerContext node,
+            BackupAssembly backup,
+            TopicService topics,
+            TopicDeleter.Deletion lastStep,
+            BacklogCheck backlogs) {
         this.node = node;
         BackupAssembly.Parts bucket = backup.parts();
         this.parts = bucket == null
                 ? null
                 : new Parts(
-                        new RestoreRequests(bucket.bucket(), node.access(), topics),
+                        new RestoreRequests(bucket.bucket(), node.access(), topics, backlogs),
                         new RestoreFinisher(
                                 node.id(),
                                 bucket.bucket(),
                                 bucket.manifests(),
                                 node.access(),
                                 topics,
-                                deletions(node, bucket, lastStep)));
+                                deletions(node, bucket, lastStep),
+                                backlogs));
     }
 
     private static TopicDeletions deletions(
@@ -92,7 +98,8 @@ public final class TopicRestoreAssembly implements FeatureAssembly {
             attempts.add(
                     response.errorCode(),
                     () -> (request.cancel() ? "cancel the restore of" : "restore") + " topic " + request.name() + " as "
-                            + request.target() + (request.replace() ? ", replacing it" : ""));
+                            + request.target() + (request.replace() ? ", replacing it" : "")
+                            + (request.skipBacklog() ? ", skipping backlogs" : ""));
         }
     }
 

@@ -115,16 +115,77 @@ class RecreationSimulationTest {
                 response -> response.errorCode() == 0);
         assertThat(plan.warnings()).anyMatch(each -> each.contains("would skip their backlog"));
         site.await(site::problems, () -> TopicRestore.in(site.image()).isEmpty());
-        // Until the node has seen the store's change, the name means the replaced topic.
+        awaitOnNode(site, plan);
+
+        assertThat(site.read(TOPIC)).containsExactly("a=a", "b=b");
+        assertThat(Loss.in(site.image())).anyMatch(loss -> loss.message().contains("skips its backlog"));
+    }
+
+    @SafetyTier
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(textBlock = """
+        a position,                   false, false, the position sql in database shop
+        a position; deleted topic,    false, true,  the position sql in database shop
+        an inbox,                     true,  false, the inbox sink-0 in database shop
+        an inbox; deleted topic,      true,  true,  the inbox sink-0 in database shop
+        """)
+    void aRestoreThatSkipsABacklogNeedsAnOption(String situation, boolean isInbox, boolean isDeleted, String consumer) {
+        SimSite site = new SimSite(1, Map.of(), null);
+        site.bucket.retention = Duration.ofHours(1);
+        SiteTopics topics = new SiteTopics(site);
+        SimOutbox database = startWithPosition(site, TOPIC);
+        site.write(TOPIC, "a", "b");
+        RestoreTopicRequest request =
+                topics.request(TOPIC).setFormerId(site.topic(TOPIC).id()).setReplace(!isDeleted);
+        recreate(site);
+        site.write(TOPIC, "c");
+        if (isInbox) {
+            SimInbox inbox = SimInbox.withoutWorkers(site.world, database, TOPIC);
+            site.await(site::problems, () -> !inbox.isEmpty());
+        } else {
+            database.positions.put(TOPIC, new SimOutbox.Position(3, site.world.nowMillis()));
+        }
+        if (isDeleted) {
+            delete(site);
+        }
+
+        assertThat(topics.send(request).errorMessage()).as(situation).contains(consumer, "--as", "--skip-backlog");
+        assertThat(TopicRestore.in(site.image())).isEmpty();
+        topics.restore(topics.request(TOPIC).setFormerId(request.formerId()).setTarget("other"));
+        awaitOnNode(site, topics.restore(request.setSkipBacklog(true)));
+        assertThat(site.read(TOPIC)).containsExactly("a=a", "b=b");
+    }
+
+    @Test
+    @SafetyTier
+    void aRestoreKeepsARecreatedTopicThatIsReadDuringTheCopy() {
+        SimSite site = new SimSite(1, Map.of(), null);
+        site.bucket.retention = Duration.ofHours(1);
+        SiteTopics topics = new SiteTopics(site);
+        SimOutbox database = startWithPosition(site, TOPIC);
+        site.write(TOPIC, "a", "b");
+        recreate(site);
+        site.write(TOPIC, "c");
+
+        assertThat(topics.send(topics.request(TOPIC).setReplace(true)).errorMessage())
+                .isNull();
+        database.positions.put(TOPIC, new SimOutbox.Position(3, site.world.nowMillis()));
+        site.await(
+                site::problems,
+                () -> !TopicRestore.in(site.image(), TopicRestore.Phase.FAILED).isEmpty());
+
+        assertThat(site.problems().toString()).contains("would skip their backlog");
+        assertThat(site.read(TOPIC)).containsExactly("c=c");
+    }
+
+    /** Until the node has seen the store's change, the name means the replaced topic. */
+    private static void awaitOnNode(SimSite site, RestoreTopicResponse plan) {
         site.call(
                 12,
                 new MetadataRequest().setTopics(null),
                 MetadataResponse.class,
                 response -> response.topics().stream()
                         .anyMatch(each -> each.topicId().equals(plan.topicId())));
-
-        assertThat(site.read(TOPIC)).containsExactly("a=a", "b=b");
-        assertThat(Loss.in(site.image())).anyMatch(loss -> loss.message().contains("skips its backlog"));
     }
 
     private static SimOutbox startWithPosition(SimSite site, String topic) {
@@ -137,13 +198,17 @@ class RecreationSimulationTest {
     }
 
     private static void recreate(SimSite site) {
+        delete(site);
+        site.create(TOPIC, Map.of());
+        site.advance(10);
+    }
+
+    private static void delete(SimSite site) {
         site.call(
                 5,
                 new DeleteTopicsRequest().setTopicNames(List.of(TOPIC)).setTimeoutMs(20_000),
                 DeleteTopicsResponse.class,
                 response -> site.image().topic(TOPIC) == null);
-        site.create(TOPIC, Map.of());
-        site.advance(10);
     }
 
     private static void addPartition(SimSite site) {

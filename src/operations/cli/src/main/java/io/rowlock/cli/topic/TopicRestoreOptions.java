@@ -44,6 +44,11 @@ final class TopicRestoreOptions {
     @Option(names = "--replace", description = "Delete the topic that has the name now, once the copy is verified.")
     boolean replace;
 
+    @Option(
+            names = "--skip-backlog",
+            description = "Restore it although SQL consumers that have read a re-created topic then skip records.")
+    boolean skipBacklog;
+
     @Option(names = "--dry-run", description = "Print the offsets that would be restored, and change nothing.")
     boolean dryRun;
 
@@ -53,7 +58,8 @@ final class TopicRestoreOptions {
     void run(AdminSession session, String topic, Terminal terminal, Output output, Confirmation confirmation) {
         RestoreTopicRequest request = TopicRestores.request(topic, target, formerId)
                 .setBeforeMs(beforeMillis())
-                .setReplace(replace);
+                .setReplace(replace)
+                .setSkipBacklog(skipBacklog);
         String name = request.target();
         if (cancel) {
             if (dryRun) {

@@ -27,6 +27,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -58,6 +59,7 @@ public final class RestoreFinisher {
     private final MetadataAccess metadata;
     private final TopicService topics;
     private final TopicDeletions deletions;
+    private final BacklogCheck backlogs;
     private final OutageLogger outage;
     private final PeriodicTask checks;
 
@@ -67,12 +69,14 @@ public final class RestoreFinisher {
             ManifestCache manifests,
             MetadataAccess metadata,
             TopicService topics,
-            TopicDeletions deletions) {
+            TopicDeletions deletions,
+            BacklogCheck backlogs) {
         this.node = node;
         this.manifests = manifests;
         this.metadata = metadata;
         this.topics = topics;
         this.deletions = deletions;
+        this.backlogs = backlogs;
         this.outage = new OutageLogger(node.clock(), LOG, "Finishing the deletions and restores of topics");
         this.checks = new PeriodicTask(
                 node.scheduler(),
@@ -152,16 +156,18 @@ public final class RestoreFinisher {
                 .thenCompose(done -> metadata.catchUp());
     }
 
-    /** The successor is deleted only when nothing else is in the way. */
+    /** The successor is deleted only when nothing else is in the way. A consumer may have read it during the copy. */
     private CompletionStage<Void> replaceSuccessor(TopicRestore job, Creation creation) {
         UUID successor = job.replaces();
         boolean due = TopicRestore.in(node.image(), TopicRestore.Phase.CREATING).stream()
                 .anyMatch(each -> each.topicId().equals(job.topicId())
                         && each.timeline() == ProducerIdFloor.timeline(node.image())
                         && each.status().problem().isEmpty());
+        RestoredTopic origin =
+                Objects.requireNonNull(RestoredTopic.of(creation.topic().configs()));
         return successor != null && due
-                ? deletions
-                        .delete(List.of(successor))
+                ? backlogs.run(job, successor, origin.ends())
+                        .thenCompose(checked -> deletions.delete(List.of(successor)))
                         .thenCompose(results -> results.contains(new DeleteTopicResult.Protected())
                                 ? metadata.updateEntries(entries ->
                                         job.fail(entries, "the topic that it replaces has deletion.protection"))

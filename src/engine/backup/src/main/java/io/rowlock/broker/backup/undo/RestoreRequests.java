@@ -11,6 +11,7 @@ import io.rowlock.broker.cluster.loss.RestoredTopic;
 import io.rowlock.broker.cluster.placement.TopicService;
 import io.rowlock.broker.cluster.store.NewTopic;
 import io.rowlock.broker.cluster.store.ProducerIdFloor;
+import io.rowlock.broker.cluster.undo.DeletedName;
 import io.rowlock.broker.cluster.undo.TopicRestore;
 import io.rowlock.broker.config.topic.DeletionProtection;
 import io.rowlock.ports.async.OutageLogger;
@@ -46,8 +47,10 @@ public final class RestoreRequests {
     private final MetadataAccess metadata;
     private final TopicService topics;
     private final SavedTopics saved;
+    private final BacklogCheck backlogs;
 
-    public RestoreRequests(BucketContext node, MetadataAccess metadata, TopicService topics) {
+    public RestoreRequests(BucketContext node, MetadataAccess metadata, TopicService topics, BacklogCheck backlogs) {
+        this.backlogs = backlogs;
         this.node = node;
         this.metadata = metadata;
         this.topics = topics;
@@ -200,11 +203,26 @@ public final class RestoreRequests {
                 existing == null ? null : existing.id(),
                 ProducerIdFloor.timeline(image),
                 topic.bytes(),
-                new TopicRestore.Status(TopicRestore.Phase.COPYING, 0, "", Long.MAX_VALUE));
-        return request.validateOnly()
-                ? CompletableFuture.completedFuture(admit(job, TopicRestore.in(image), plan, () -> {}))
-                : metadata.transact(entries -> admit(
-                        job, entries.get(TopicRestore.STORED).values(), plan, () -> job.store(entries, job.status())));
+                new TopicRestore.Status(TopicRestore.Phase.COPYING, 0, "", Long.MAX_VALUE),
+                request.skipBacklog());
+        return backlogs.run(job, lastTopicOf(request.target(), image), topic.ends())
+                .thenCompose(checked -> request.validateOnly()
+                        ? CompletableFuture.completedFuture(admit(job, TopicRestore.in(image), plan, () -> {}))
+                        : metadata.transact(entries -> admit(
+                                job,
+                                entries.get(TopicRestore.STORED).values(),
+                                plan,
+                                () -> job.store(entries, job.status()))));
+    }
+
+    /** The id of the topic that has this name, or that had it last. */
+    private static @Nullable UUID lastTopicOf(String name, MetadataImage image) {
+        TopicInfo existing = image.topic(name);
+        if (existing != null) {
+            return existing.id();
+        }
+        DeletedName deleted = image.entries().get(DeletedName.STORED).get(name);
+        return deleted == null ? null : deleted.formerId();
     }
 
     private void checkName(RestoreTopicRequest request, @Nullable TopicInfo existing, UUID id) {

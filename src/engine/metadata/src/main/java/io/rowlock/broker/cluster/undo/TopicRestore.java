@@ -1,5 +1,6 @@
 package io.rowlock.broker.cluster.undo;
 
+import static io.rowlock.broker.cluster.image.FieldType.BOOLEAN;
 import static io.rowlock.broker.cluster.image.FieldType.ID;
 import static io.rowlock.broker.cluster.image.FieldType.LONG;
 import static io.rowlock.broker.cluster.image.FieldType.TEXT;
@@ -25,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param source the key of a deleted topic's object, or a manifest's id
  * @param replaces the topic that has the name now, and is deleted after the copy
  * @param timeline the {@code ProducerIdFloor} at the start
+ * @param skipsBacklog whether SQL consumers that have read a re-created topic may skip records. True if release 1.2.0 has stored the job
  */
 public record TopicRestore(
         String name,
@@ -34,7 +36,8 @@ public record TopicRestore(
         @Nullable UUID replaces,
         long timeline,
         long totalBytes,
-        Status status) {
+        Status status,
+        boolean skipsBacklog) {
     private static final Layout<String> KEY = Layout.of("topic", TEXT);
 
     private static final Layout<TopicRestore> VALUE = Layout.of(f -> new TopicRestore(
@@ -50,7 +53,8 @@ public record TopicRestore(
                     f.field("phase", FieldType.name(Phase.class), job -> job.status.phase),
                     f.field("copiedBytes", LONG, job -> job.status.copiedBytes),
                     f.field("problem", TEXT, job -> job.status.problem),
-                    f.field("manifest", LONG, job -> job.status.manifest))));
+                    f.field("manifest", LONG, job -> job.status.manifest)),
+            f.optional("skipsBacklog", BOOLEAN, TopicRestore::skipsBacklog, true)));
 
     /** By name. */
     public static final EntryKind<SortedMap<String, TopicRestore>> STORED =
@@ -120,7 +124,8 @@ public record TopicRestore(
     }
 
     public void store(EntryEditor entries, Status next) {
-        TopicRestore job = new TopicRestore(name, topicId, formerId, source, replaces, timeline, totalBytes, next);
+        TopicRestore job =
+                new TopicRestore(name, topicId, formerId, source, replaces, timeline, totalBytes, next, skipsBacklog);
         entries.update(STORED, VALUE.encodeAll(List.of(job)), Set.of());
     }
 

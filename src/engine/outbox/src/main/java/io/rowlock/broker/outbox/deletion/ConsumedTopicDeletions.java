@@ -8,6 +8,7 @@ import io.rowlock.broker.cluster.undo.DeletedName;
 import io.rowlock.broker.cluster.undo.PendingDeletion;
 import io.rowlock.broker.cluster.undo.TopicStart;
 import io.rowlock.broker.config.BrokerSettings;
+import io.rowlock.broker.consumer.ConsumerProgress;
 import io.rowlock.broker.outbox.source.DatabaseConsumers;
 import io.rowlock.broker.outbox.source.OutboxSource;
 import io.rowlock.broker.outbox.source.TopicConsumers;
@@ -16,10 +17,12 @@ import io.rowlock.ports.Clock;
 import io.rowlock.ports.Scheduler;
 import io.rowlock.ports.async.OutageLogger;
 import io.rowlock.ports.async.Stages;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -98,6 +101,24 @@ public record ConsumedTopicDeletions(
                         SEARCH_LIMIT,
                         () -> assumed.apply("it has not responded in time"))
                 .exceptionally(failure -> assumed.apply(OutageLogger.reason(failure)));
+    }
+
+    /** Reads the positions and sinks of topics, for a restore that takes their name. Fails if a database does not respond. */
+    public CompletionStage<List<ConsumerProgress>> progress(List<TopicInfo> topics) {
+        return Stages.forEach(databases.entrySet(), each -> progress(each.getKey(), each.getValue(), topics))
+                .thenApply(found -> found.stream().flatMap(List::stream).toList());
+    }
+
+    private CompletionStage<List<ConsumerProgress>> progress(
+            String source, DatabaseConsumers database, List<TopicInfo> topics) {
+        CompletionStage<Optional<List<ConsumerProgress>>> read =
+                database.progress(topics).thenApply(Optional::of);
+        return Stages.limit(read, scheduler, SEARCH_LIMIT, Optional::empty)
+                .thenApply(found -> found.orElseThrow(() -> new IllegalStateException("it has not responded in time")))
+                .exceptionallyCompose(failure ->
+                        CompletableFuture.failedFuture(new IOException("cannot check whether consumers in database "
+                                + source + " would skip records: " + OutageLogger.reason(failure)
+                                + ". Try again when it responds, or pass --skip-backlog")));
     }
 
     private CompletionStage<Void> stopWrites(List<UUID> ids) {

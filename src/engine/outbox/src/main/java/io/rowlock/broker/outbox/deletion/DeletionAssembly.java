@@ -6,6 +6,7 @@ import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.cluster.store.DeleteTopicResult;
 import io.rowlock.broker.cluster.store.MovedReplica;
 import io.rowlock.broker.cluster.undo.PendingDeletion;
+import io.rowlock.broker.consumer.ConsumerProgress;
 import io.rowlock.broker.outbox.source.DatabaseConsumers;
 import io.rowlock.ports.async.OutageLogger;
 import io.rowlock.ports.async.PeriodicTask;
@@ -69,6 +70,11 @@ public final class DeletionAssembly implements FeatureAssembly {
     /** See {@link ConsumedTopicDeletions#delete}. */
     public CompletionStage<List<DeleteTopicResult>> delete(List<UUID> ids) {
         return deletions.delete(ids);
+    }
+
+    /** See {@link ConsumedTopicDeletions#progress}. */
+    public CompletionStage<List<ConsumerProgress>> progress(List<TopicInfo> topics) {
+        return deletions.progress(topics);
     }
 
     @Override

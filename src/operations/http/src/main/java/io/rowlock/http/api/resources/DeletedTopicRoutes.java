@@ -41,7 +41,10 @@ public final class DeletedTopicRoutes {
             String target,
 
             @Schema("Whether to delete a topic that has that name.") @Input @Nullable
-            Boolean replace) {}
+            Boolean replace,
+
+            @Schema("Whether SQL consumers that have read a re-created topic may skip records.") @Input @Nullable
+            Boolean skipBacklog) {}
 
     record RestorePreview(
             @Schema("The time of the backup.") long savedAtMs,
@@ -82,7 +85,8 @@ public final class DeletedTopicRoutes {
 
     private static RestoreTopicRequest request(NewRestore body) {
         return TopicRestores.request(body.topic(), body.target(), body.id())
-                .setReplace(Objects.requireNonNullElse(body.replace(), false));
+                .setReplace(Objects.requireNonNullElse(body.replace(), false))
+                .setSkipBacklog(Objects.requireNonNullElse(body.skipBacklog(), false));
     }
 
     private static RestorePreview preview(Call call, NewRestore body) {
