@@ -404,7 +404,7 @@ public enum StateKind {
                     "The inbox reads the new partitions from their start. A key that moves to one of them keeps its order only if the inbox has no lag.",
                     ADDED_PARTITIONS),
             conditional(
-                    "If the inbox has read a re-created topic meanwhile, it skips to the restored end. Rowlock then adds a warning to `v_sink_parked`.",
+                    "If the inbox has read a re-created topic meanwhile, the restore needs `--skip-backlog`. The inbox then skips to the restored end, with a warning in `v_sink_parked`.",
                     RESTORED_TOPIC),
             kept("The inbox keeps its records, and continues at the start of the new topic.", RECREATED_TOPIC)),
     NODES(
