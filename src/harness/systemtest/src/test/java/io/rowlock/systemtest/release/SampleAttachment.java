@@ -21,7 +21,7 @@ import org.apache.kafka.common.config.ConfigResource;
 
 /**
  * A database that {@code rowlock database attach} has attached, with a published table, a parked row that holds back its key, and a group
- * that belongs to a role and is being rewound.
+ * that belongs to a role and is being rewound, with the result of its cancellation.
  */
 final class SampleAttachment implements AutoCloseable {
     private static final String NAME = "crm";
@@ -74,7 +74,10 @@ final class SampleAttachment implements AutoCloseable {
                 "INSERT INTO customer VALUES (1, 'private')",
                 "SELECT rowlock.publish('customer', 'customers', columns => '{id}')");
         SampleData.awaitValues(node.bootstrap(), CUSTOMERS, List.of("{\"id\":1}"));
-        database.run(CONSUME, "SELECT rowlock.rewind('billing', 'customers')");
+        database.run(
+                "SELECT rowlock.schedule('timeout', '2100-01-01', 'invoices', 'key', 'never')",
+                consumeAndCancel("off"),
+                "SELECT rowlock.rewind('billing', 'customers')");
         database.run(produce(LARGE), produce("later"));
         database.await("SELECT reason FROM rowlock.v_outbox_parked WHERE length(value) > 1000", "TOO_LARGE");
     }
@@ -94,10 +97,15 @@ final class SampleAttachment implements AutoCloseable {
         SampleData.awaitValues(node.bootstrap(), INVOICES, List.of(LARGE, "later"));
         assertThatThrownBy(() -> OutboxDatabase.run(otherRole, CONSUME))
                 .hasMessageContaining("belongs to another role");
-        assertThat(
-                        database.query(
-                                "SELECT CASE WHEN rowlock.consume('billing', 'customers', 0, 0) THEN rowlock.is_replaying() END"))
-                .containsExactly("t");
+        assertThat(database.query("SELECT end_offset FROM rowlock.replay_offsets('billing', 'customers')"))
+                .containsExactly("1");
+        database.run(consumeAndCancel("on"));
+    }
+
+    /** Fails unless the cancellation succeeds. In a replay, that is the stored result of the first time. */
+    private static String consumeAndCancel(String replaying) {
+        return CONSUME + "; SELECT set_config('rowlock.replaying', '" + replaying
+                + "', true); DO $$ BEGIN ASSERT rowlock.cancel('timeout'); END $$";
     }
 
     private static String produce(String value) {
