@@ -24,8 +24,11 @@ import java.util.stream.Stream;
 /** Installs the applications of the year. */
 record Services(Site site) {
 
+    /** One channel groups its records. That is not in the application's own settings, because the previous release rejects it. */
     Service quarkus(String name, String... options) {
-        return quarkus(name, ProjectLayout::yearAppJar, options);
+        List<String> all = new ArrayList<>(List.of(options));
+        all.add("-Dmp.messaging.incoming.once-letters.records-per-transaction=64");
+        return quarkus(name, ProjectLayout::yearAppJar, all.toArray(String[]::new));
     }
 
     /** @param jar is called at each start */
