@@ -22,6 +22,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -149,10 +150,13 @@ class RecipesTest {
                         script, () -> run.shell("yes ada:1 | head -100 | kcat -b \"$BROKERS\" -P -t payments -K :"));
                 run.start(program);
 
-                Wait.until(
-                        "the group has no lag",
-                        () -> Clients.committed(admin, "billing")
-                                .equals(Map.of(new TopicPartition("payments", 0), 102L)));
+                // The topic continues the offsets of the one that the other test has deleted.
+                TopicPartition payments = new TopicPartition("payments", 0);
+                long start = Clients.get(admin.listOffsets(Map.of(payments, OffsetSpec.earliest()))
+                                .partitionResult(payments))
+                        .offset();
+                Wait.await("the group has no lag")
+                        .until(() -> Clients.committed(admin, "billing"), Map.of(payments, start + 102)::equals);
                 database.awaitEmpty();
                 assertThat(database.query("SELECT balance FROM public.account WHERE name = 'ada'"))
                         .containsExactly("170");
