@@ -1,6 +1,7 @@
 package io.rowlock.connector;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rowlock.embedded.EmbeddedBroker;
 import io.rowlock.testkit.wait.Wait;
@@ -11,6 +12,7 @@ import io.smallrye.reactive.messaging.keyed.KeyedMulti;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.lang.reflect.Type;
 import java.util.Map;
+import org.eclipse.microprofile.reactive.messaging.Acknowledgment;
 import org.eclipse.microprofile.reactive.messaging.Incoming;
 import org.eclipse.microprofile.reactive.messaging.Message;
 import org.eclipse.microprofile.reactive.messaging.Outgoing;
@@ -324,5 +326,47 @@ class RowlockRecordTypesTest extends RecordTypesContract {
                     .containsExactly("1 has null", "1 has tea", "2 has null");
         }
         assertThat(topics.committed(IncomingConfig.GROUP, "topic")).containsEntry(0, 3L);
+    }
+
+    @ApplicationScoped
+    static class KeyedTwice {
+
+        @Incoming("in")
+        @Outgoing("middle")
+        Multi<String> first(KeyedMulti<String, String> items) {
+            return items;
+        }
+
+        @Incoming("middle")
+        @Outgoing("counted")
+        Multi<String> second(KeyedMulti<String, String> items) {
+            return items;
+        }
+    }
+
+    @ApplicationScoped
+    static class KeyedTwiceAtMostOnce {
+
+        @Incoming("in")
+        @Outgoing("middle")
+        @Acknowledgment(Acknowledgment.Strategy.PRE_PROCESSING)
+        Multi<String> first(KeyedMulti<String, String> items) {
+            return items;
+        }
+
+        @Incoming("middle")
+        @Outgoing("counted")
+        @Acknowledgment(Acknowledgment.Strategy.PRE_PROCESSING)
+        Multi<String> second(KeyedMulti<String, String> items) {
+            return items;
+        }
+    }
+
+    @Test
+    void severalKeyedMethodsMustAcceptTheLossOfWaitingPayloads(EmbeddedBroker broker) throws Exception {
+        assertThatThrownBy(() -> Application.start(config(broker), KeyedTwice.class, Counted.class))
+                .hasStackTraceContaining("several methods that take a KeyedMulti of payloads: [first, second]");
+        Application.start(config(broker), KeyedTwiceAtMostOnce.class, Counted.class)
+                .close();
     }
 }

@@ -152,6 +152,7 @@ public class RowlockConnector implements InboundConnector, OutboundConnector, He
             SqlIntents.checkFeeding(name, resolved.attributes());
         }
         Receivers receivers = new Receivers(settings.getChannel(), new ChannelSignatures(beanManager));
+        receivers.checkKeyedStreams();
         Inbound channel = newChannel(resolved, exactlyOnce, receivers, addsSmallRyeMetadata);
         if (exactlyOnce != null && group.isInbox()) {
             GuaranteeLog.inbox(settings);

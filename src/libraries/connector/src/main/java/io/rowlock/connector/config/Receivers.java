@@ -1,6 +1,7 @@
 package io.rowlock.connector.config;
 
 import io.rowlock.connector.KafkaTransactions;
+import io.rowlock.connector.support.KeyedStreams;
 import java.lang.reflect.Method;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
@@ -33,6 +34,20 @@ public final class Receivers {
     /** Whether the runtime acknowledges payloads as they enter a stream, although the application has not requested that. */
     public boolean acknowledgeEarly() {
         return methods.stream().anyMatch(Receivers::acknowledgesEarly) || hasInjectedPayloads();
+    }
+
+    /** @throws IllegalArgumentException if {@link KeyedStreams} cannot tell for which method a payload waits, so that a crash would lose it */
+    public void checkKeyedStreams() {
+        List<Method> keyed = methods.stream()
+                .filter(method -> KeyedStreams.areTakenBy(method) && !isMessage(method.getGenericParameterTypes()[0]))
+                .toList();
+        if (keyed.size() > 1 && keyed.stream().anyMatch(Receivers::acknowledgesEarly)) {
+            throw new IllegalArgumentException(
+                    "Channel " + channel + " feeds several methods that take a KeyedMulti of payloads: "
+                            + keyed.stream().map(Method::getName).sorted().toList()
+                            + ". A crash would lose the records that wait for a stream. Give each method its own channel, or take and"
+                            + " return messages. To accept that loss, annotate each with @Acknowledgment(PRE_PROCESSING)");
+        }
     }
 
     /** The default for a method that returns a stream, unless it both takes and returns messages. */
