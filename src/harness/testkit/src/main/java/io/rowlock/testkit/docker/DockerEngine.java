@@ -47,8 +47,14 @@ public final class DockerEngine implements AutoCloseable {
             engine.close();
             throw new NoDockerException("a Docker engine cannot run here: " + said);
         }
-        engine.remove(engine.docker("ps", "--all", "--quiet"), "rm", "--force");
-        engine.remove(engine.docker("volume", "ls", "--quiet"), "volume", "rm");
+        try {
+            engine.remove(engine.docker("ps", "--all", "--quiet"), "rm", "--force");
+            engine.remove(engine.docker("volume", "ls", "--quiet"), "volume", "rm");
+        } catch (RuntimeException e) {
+            // A daemon that stays would keep the next one from using its data.
+            engine.close();
+            throw e;
+        }
         return engine;
     }
 
