@@ -105,7 +105,7 @@ final class Payments {
         next += count;
         due.addAll(numbers);
         for (String schema : List.of("worker", "released")) {
-            site.shop.own("INSERT INTO " + schema + ".account SELECT unnest(ARRAY" + numbers + "), 0");
+            site.runInShop("INSERT INTO " + schema + ".account SELECT unnest(ARRAY" + numbers + "), 0");
         }
         return numbers;
     }

@@ -102,6 +102,12 @@ final class Site implements AutoCloseable {
                                 .all()));
     }
 
+    /** Runs it as the superuser, who still gets a connection while the services' pools hold all others. */
+    void runInShop(String sql) {
+        PostgresAccess superuser = shopServer.access();
+        OutboxDatabase.run(new PostgresAccess(shop.owner().url(), superuser.user(), superuser.password()), sql);
+    }
+
     void deleteTopic() {
         Clients.done(admin.deleteTopics(List.of(TOPIC)).all());
     }
