@@ -28,6 +28,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.ScramCredentialInfo;
 import org.apache.kafka.clients.admin.ScramMechanism;
 import org.apache.kafka.clients.admin.UserScramCredentialDeletion;
@@ -48,6 +49,7 @@ class AgingTest {
 
     private static final Duration LENGTH = Duration.parse(System.getProperty("rowlock.systemtest.aging", "PT1H"));
     private static final int SAMPLES = 12;
+    private static final int REMEMBERED_DELETIONS = 10_000;
 
     @Test
     @Timeout(value = 24, unit = TimeUnit.HOURS)
@@ -67,11 +69,16 @@ class AgingTest {
             assumeTrue(!node.isNative(), "jcmd needs a JVM");
             node.start();
             String lasting = Clients.topic(node, "lasting", 12, Map.of());
+            fillRememberedDeletions(node);
             int rounds = 0;
             for (int i = 0; i < SAMPLES; i++) {
                 long end = System.nanoTime() + LENGTH.dividedBy(SAMPLES).toNanos();
                 while (System.nanoTime() - end < 0) {
                     comeAndGo(node, lasting, rounds++);
+                    // The readers of a deleted topic expire after 30 days, which no setting shortens.
+                    OutboxDatabase.run(
+                            node.postgres(),
+                            "UPDATE rowlock.former_reader SET deleted_at = 'epoch' WHERE deleted_at > 'epoch'");
                 }
                 Map<String, Long> sample = measure(node);
                 System.out.println("After " + rounds + " rounds: " + sample);
@@ -83,6 +90,22 @@ class AgingTest {
         samples.forEach((name, values) -> assertThat(Collections.min(values.subList(SAMPLES - 2, SAMPLES)))
                 .as("%s: %s", name, values)
                 .isLessThanOrEqualTo(Collections.max(values.subList(SAMPLES / 3, SAMPLES / 2)) * 11 / 10));
+    }
+
+    /** The cluster remembers its last deleted topics, so it grows until it has that many. */
+    private static void fillRememberedDeletions(RowlockProcess node) {
+        try (Admin admin = Clients.admin(node)) {
+            for (int count = 0; count < REMEMBERED_DELETIONS; count += 250) {
+                List<String> names = Stream.generate(() -> Clients.uniqueName("early"))
+                        .limit(250)
+                        .toList();
+                Clients.done(admin.createTopics(names.stream()
+                                .map(name -> new NewTopic(name, 1, (short) 1))
+                                .toList())
+                        .all());
+                Clients.done(admin.deleteTopics(names).all());
+            }
+        }
     }
 
     /** Deletes the topic and the user. Leaves the group, the producers and the transactional id to expire. */
