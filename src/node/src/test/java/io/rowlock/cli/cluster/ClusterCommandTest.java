@@ -204,7 +204,7 @@ class ClusterCommandTest {
                                     .size()
                             == 2);
             assertThat(first.interrupt().err())
-                    .containsPattern("\\d partitions and [\\d.]+ [kM]B left")
+                    .containsPattern("\\d partitions and [\\d.]+ [KM]iB left")
                     .contains("again to resume");
             assertThat(describe().json().getInt("throttle")).isEqualTo(1);
             assertThat(describe().column("moves", "partition")).hasSize(2);
