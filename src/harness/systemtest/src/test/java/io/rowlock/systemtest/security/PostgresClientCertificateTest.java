@@ -42,11 +42,11 @@ class PostgresClientCertificateTest {
             // The start connects every datasource.
             try (RowlockProcess node = TestServers.node("certificate", settings)) {
                 node.start();
-                assertThat(node.run("sql", "SELECT source FROM pg_settings WHERE name = 'TimeZone'")
+                assertThat(node.run("sql", "SELECT ssl FROM pg_stat_ssl WHERE pid = pg_backend_pid()", "--json")
                                 .expectSuccess()
                                 .out())
-                        .as("the server's time zone, over TLS")
-                        .containsAnyOf("configuration file", "default");
+                        .as("the command's connection uses TLS")
+                        .contains("true");
                 NodeHttp http = new NodeHttp(node);
                 Wait.until(
                         "a renewal of the lease is confirmed",
