@@ -38,9 +38,9 @@ class ConsumerGroupSimulationTest {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {430224219000638L, 430224219000701L})
-    void anUpgradeWithOutdatedMetadataGivesNoPartitionTwoOwners(long seed) {
-        assertThat(run(seed).convertedTo).contains(GroupType.CONSUMER);
+    @ValueSource(longs = {430224219000638L, 430224219000701L, 292627634000065L})
+    void aSeedThatFoundTwoOwnersPasses(long seed) {
+        assertThat(run(seed).errors).contains(ErrorCode.NOT_COORDINATOR);
     }
 
     @ParameterizedTest

@@ -121,6 +121,28 @@ class ConsumerGroupTest {
         assertThat(stored().state()).isEqualTo(EpochGroupState.STABLE);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"rejoins", "missed a response", "has revoked them"})
+    void aFormerCoordinatorGivesNoPartitionsToAMemberThat(String situation) {
+        Member a = new Member("a").beat();
+        int first = a.epoch;
+        setPartitions(3);
+        a.beat().beat();
+        node.elapse(Duration.ofSeconds(7));
+        assertThat(node.takeOver(2)).isNotEmpty();
+        assertThat(a.exchange().error()).as("it has not noticed the takeover").isEqualTo(ErrorCode.NONE);
+
+        switch (situation) {
+            case "rejoins" -> a.epoch = 0;
+            case "missed a response" -> a.epoch = first;
+            default -> a.owned = Set.of();
+        }
+
+        HeartbeatResult result = a.exchange();
+        assertThat(result.error()).isEqualTo(ErrorCode.NOT_COORDINATOR);
+        assertThat(result.assignment()).isNull();
+    }
+
     @Test
     void aPartitionMovesOnlyAfterItsOwnerHasRevokedIt() {
         Member a = new Member("a").beat();

@@ -252,6 +252,19 @@ class CoordinatorSlotMoveTest {
     }
 
     @Test
+    void aFormerCoordinatorDoesNotRepeatItsGeneration() {
+        start(one);
+        Reply<JoinResult> joined = one.join("g", CoordinatorFixture.STRANGER);
+        one.elapse(Duration.ofSeconds(7));
+        assertThat(one.takeOver(2)).isNotEmpty();
+
+        Reply<JoinResult> again = one.join("g", CoordinatorFixture.claim(joined.get()));
+        one.run();
+
+        assertThat(again.get().error()).isEqualTo(ErrorCode.NOT_COORDINATOR);
+    }
+
+    @Test
     void aFencedNodeUnloadsItsGroupsBeforeTheyAreTaken() {
         start(one, two, three);
         String group = groupOf(three);

@@ -170,6 +170,7 @@ final class JoinProcessor {
             members.waitForJoin(effects, member, callback);
             rebalance.beginOrComplete(effects, rebalanceReason("member " + member.id() + " rejoined", command));
         } else {
+            effects.requireCurrentCoordinator();
             member.respond(effects, SimpleResponse.join(callback, state.joinResultFor(member)));
         }
     }

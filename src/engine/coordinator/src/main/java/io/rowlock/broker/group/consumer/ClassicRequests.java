@@ -70,6 +70,7 @@ final class ClassicRequests {
         } else {
             member = group.members().get(id, command.instanceId());
             group.membership().update(effects, member, metadata);
+            effects.requireCurrentCoordinator();
         }
         group.membership().reconcile(effects, member, EmbeddedProtocol.owned(subscription));
         // It now limits the time until SyncGroup.

@@ -2,6 +2,7 @@ package io.rowlock.broker.group.consumer;
 
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.config.group.GroupSettings;
+import io.rowlock.broker.coordinator.store.group.AssignedPartition;
 import io.rowlock.broker.coordinator.store.group.EpochGroupSnapshot;
 import io.rowlock.broker.coordinator.store.group.EpochMemberSnapshot;
 import io.rowlock.broker.coordinator.store.group.GroupSnapshot;
@@ -119,6 +120,11 @@ public final class ConsumerGroup extends EpochGroup implements ClassicProtocol {
                 || expectsDeparture(effects.nowNanos())
                 || groupEpoch() > assignmentEpoch()
                 || member.current().awaitsPartitions();
+        Set<AssignedPartition> assigned = member.current().assigned().keySet();
+        boolean withAssignment = needsAssignment(effects, member, command) || !upToDate;
+        if (!upToDate || (withAssignment && !assigned.stream().allMatch(command::mayOwn))) {
+            effects.requireCurrentCoordinator();
+        }
         HeartbeatResult result = new HeartbeatResult(
                 ErrorCode.NONE,
                 null,
@@ -127,9 +133,7 @@ public final class ConsumerGroup extends EpochGroup implements ClassicProtocol {
                 waiting
                         ? Math.min(WAITING_INTERVAL_MS, settings.heartbeatIntervalMs())
                         : settings.heartbeatIntervalMs(),
-                needsAssignment(effects, member, command) || !upToDate
-                        ? member.current().assigned().keySet()
-                        : null);
+                withAssignment ? assigned : null);
         member.respond(effects, callback, result, HeartbeatResult::failure);
     }
 

@@ -34,6 +34,14 @@ public record Effects(boolean write, List<DeferredResponse> responses) {
             requireWrite = true;
         }
 
+        /**
+         * Makes the responses wait for a write even if nothing has changed, because they give a member partitions. A former
+         * coordinator's write fails, so it cannot hand out what its successor has given to another member.
+         */
+        public void requireCurrentCoordinator() {
+            requireWrite();
+        }
+
         public void respond(DeferredResponse response) {
             responses.add(response);
         }

@@ -42,6 +42,7 @@ public final class GroupMembership {
         }
         if (same != null && same.epoch() != EpochMember.STATIC_LEAVE_EPOCH) {
             update(effects, same, metadata);
+            effects.requireCurrentCoordinator();
             return same;
         }
         return predecessor == null ? add(effects, metadata) : replace(effects, predecessor, metadata);

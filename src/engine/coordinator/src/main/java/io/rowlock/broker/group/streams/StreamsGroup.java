@@ -116,6 +116,9 @@ public final class StreamsGroup extends EpochGroup {
             endpoints.invalidate();
         }
         boolean withTasks = joining != null || member.hasUndeliveredAssignment() || owned.differsFrom(assigned);
+        if (!assigned.stream().allMatch(owned::mayInclude)) {
+            effects.requireCurrentCoordinator();
+        }
         Result result = responder.result(heartbeat, member, memberDetails, withTasks, effects.nowNanos());
         endpoints.addTo(result.response(), request, resolved());
         member.respond(effects, callback, result, Result::failure);

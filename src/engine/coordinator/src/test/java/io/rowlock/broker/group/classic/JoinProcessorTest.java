@@ -186,7 +186,9 @@ class JoinProcessorTest {
         assertThat(answer.leader()).isEqualTo(first.id());
         assertThat(answer.members()).isEmpty();
         assertThat(fixture.group().phase()).isEqualTo(STABLE);
-        assertThat(fixture.writes()).isEqualTo(writes);
+        assertThat(fixture.writes())
+                .as("it proves that the node still is the coordinator")
+                .isEqualTo(writes + 1);
     }
 
     @Test

@@ -131,7 +131,7 @@ final class SimulatedMember {
         if (!quiet && isWaiting() && random.chance(15)) {
             rejoin(now);
         }
-        if (state == State.DOWN || now < actsAtNanos) {
+        if (state == State.DOWN || now < actsAtNanos || (state == State.SYNCING && syncs)) {
             return;
         }
         switch (state) {

@@ -75,6 +75,18 @@ class StreamsGroupTest {
     }
 
     @Test
+    void tasksAreRepeatedOnlyAfterAWrite() {
+        send(join("a"));
+        settle("a");
+        int writes = coordinator.writes;
+
+        send(owning(beat("a"), assigned("a")));
+        assertThat(coordinator.writes).isEqualTo(writes);
+        assertThat(tasks(send(owning(beat("a"), Set.of())))).hasSize(2);
+        assertThat(coordinator.writes).isEqualTo(writes + 1);
+    }
+
+    @Test
     void theFirstAssignmentWaitsForMoreMembers() {
         coordinator.set("streams.initial.rebalance.delay.ms", 3_000);
         assertThat(statuses(send(join("a")))).containsOnlyKeys(StreamsStatus.ASSIGNMENT_DELAYED);
