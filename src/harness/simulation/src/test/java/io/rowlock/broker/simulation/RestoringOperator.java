@@ -69,7 +69,10 @@ final class RestoringOperator {
 
     private final Set<UUID> claimedComplete = new HashSet<>();
 
-    /** A store that loses a deletion brings the topic back without its logs. Only its later records are required. */
+    /**
+     * The topics that were deleted, or that no node wrote back after the store had lost them. A restore of the store can bring one back
+     * without its logs. Only its later records are required then, and a loss must be listed.
+     */
     private final Set<UUID> deleted = new HashSet<>();
 
     private final Set<UUID> revived = new HashSet<>();
@@ -104,11 +107,12 @@ final class RestoringOperator {
                 && image.topic(current) == null
                 && !world.store.rollCall().blocksChanges()) {
             deleted.add(current);
+            current = null;
         }
         TopicRestore.in(image).stream().filter(job -> jobs.add(job.topicId())).forEach(job -> readClaim(image, job));
         losses.addAll(Loss.in(image));
-        current = topic == null ? null : topic.id();
         if (topic != null) {
+            current = topic.id();
             observe(topic);
             if (!finishing) {
                 produce(topic);
@@ -243,15 +247,36 @@ final class RestoringOperator {
         finishing = true;
     }
 
+    /** The bucket keeps the tiered partitions of a topic that the store has lost until an operator gives them up. */
+    void acknowledgeLostTopics() {
+        MetadataImage image = cluster.image();
+        TopicInfo topic = image.topic(TOPIC);
+        List<String> ids = Loss.in(image).stream()
+                .filter(loss -> loss.message().startsWith("The bucket has tiered partitions"))
+                .map(Loss::id)
+                .toList();
+        if (!ids.isEmpty() && topic != null && isSettled(image, topic)) {
+            Wait.result(world.store.updateEntries(entries -> {
+                Loss.acknowledge(entries, ids);
+                return true;
+            }));
+            world.events.count("acknowledged losses");
+        }
+    }
+
+    private boolean isSettled(MetadataImage image, TopicInfo topic) {
+        return !PendingDeletion.isIn(topic.configs())
+                && TopicRestore.in(image).stream().noneMatch(TopicRestore::isRunning)
+                && BackupState.in(image).manifest().startedAtMillis() > world.clock.wallMillis() - 2_000
+                && (leaders(topic).size() == 1 || mayHaveLostItsLogs(topic));
+    }
+
     /** Also waits for the collector, which must delete the deleted topics' objects and nothing else. */
     boolean hasConverged() {
         MetadataImage image = cluster.image();
         TopicInfo topic = image.topic(TOPIC);
         return topic != null
-                && !PendingDeletion.isIn(topic.configs())
-                && TopicRestore.in(image).stream().noneMatch(TopicRestore::isRunning)
-                && BackupState.in(image).manifest().startedAtMillis() > world.clock.wallMillis() - 2_000
-                && (leaders(topic).size() == 1 || mayHaveLostItsLogs(topic))
+                && isSettled(image, topic)
                 && bucket.objects.keys().stream()
                         .noneMatch(key -> key.contains("/deleted/")
                                 || (key.contains("/partitions/")
@@ -267,6 +292,10 @@ final class RestoringOperator {
     }
 
     void checkFinalState() {
+        if (!revived.isEmpty()
+                && losses.stream().noneMatch(loss -> loss.message().contains("Deleted topics may be back"))) {
+            throw new ClientHistory.Violation(17, "the topics " + revived + " are back, but the losses are " + losses);
+        }
         origins.keySet().forEach(this::expected);
         TopicInfo topic = Objects.requireNonNull(cluster.image().topic(TOPIC));
         if (leaders(topic).isEmpty()) {

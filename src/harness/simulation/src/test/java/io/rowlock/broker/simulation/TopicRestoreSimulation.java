@@ -43,6 +43,7 @@ public final class TopicRestoreSimulation extends SeededSimulation {
                 throw BackupInvariants.violation("the restores do not end: " + operator + cluster);
             }
             cluster.nodes.forEach(SimNode::start);
+            operator.acknowledgeLostTopics();
             advance(operator, world, 1);
         }
         operator.checkFinalState();

@@ -1,5 +1,7 @@
 package io.rowlock.broker.simulation.backup;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.rowlock.broker.simulation.BackupInvariants;
 import io.rowlock.broker.simulation.SeededSimulation;
 import io.rowlock.broker.simulation.TopicRestoreSimulation;
@@ -12,6 +14,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class TopicRestoreSimulationTest {
     private final SeededSimulation simulation = new TopicRestoreSimulation();
@@ -28,6 +31,13 @@ class TopicRestoreSimulationTest {
         // Only about one seed in nine has an incomplete restore.
         simulation.assertPasses(
                 Seeds.of(60, 45), "restored topics", "complete restores", "incomplete restores", "verified records");
+    }
+
+    @SafetyTier
+    @ParameterizedTest
+    @ValueSource(longs = {292627634000257L, 292627634000609L})
+    void aTopicThatTheStoreHasLostLeavesTheBucketOnceThatIsAcknowledged(long seed) {
+        assertThat(simulation.run(seed).of("acknowledged losses")).isPositive();
     }
 
     @Test
