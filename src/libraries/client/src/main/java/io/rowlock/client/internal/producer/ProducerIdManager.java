@@ -29,6 +29,7 @@ final class ProducerIdManager implements ProducerSession {
     private final Runnable onChange;
     private @Nullable ProducerIdAndEpoch current;
     private @Nullable ClientException fatalError;
+    private boolean lacksRight;
     private boolean requestInFlight;
     private int failures;
     private boolean closed;
@@ -52,12 +53,13 @@ final class ProducerIdManager implements ProducerSession {
         return current;
     }
 
-    /** Returns the error with which the cluster denied an id, or null. A failed login is returned once, and then tried again. */
+    /** Returns the error with which the cluster denied an id, or null. A failed login or a missing right is returned once, and then tried again. */
     @Override
     public @Nullable ClientException takeError() {
         ClientException error = fatalError;
-        if (error instanceof AuthenticationException) {
+        if (error instanceof AuthenticationException || lacksRight) {
             fatalError = null;
+            lacksRight = false;
         }
         return error;
     }
@@ -104,6 +106,10 @@ final class ProducerIdManager implements ProducerSession {
         failures = 0;
         if (error == ErrorCode.NONE) {
             current = new ProducerIdAndEpoch(response.producerId(), response.producerEpoch());
+        } else if (error == ErrorCode.CLUSTER_AUTHORIZATION_FAILED) {
+            lacksRight = true;
+            fatalError = ApiAccess.get()
+                    .refused(error, "the user may not write to any topic. Grant it Write on the topic: " + error);
         } else {
             fatalError = ApiAccess.get()
                     .refused(error, "cannot obtain a producer id: " + error + ", " + error.defaultMessage());

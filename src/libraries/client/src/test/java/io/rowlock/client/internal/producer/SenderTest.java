@@ -71,6 +71,26 @@ class SenderTest {
                 .allSatisfy(outcome -> assertThat(outcome).isCompletedExceptionally());
     }
 
+    @Test
+    void aProducerWithoutRightsNamesTheMissingOneAndWorksOnceItIsGranted() {
+        takeRecords(ErrorCode.NONE);
+        AtomicInteger denials = new AtomicInteger();
+        broker.others.put(ApiKey.INIT_PRODUCER_ID, request -> {
+            denials.incrementAndGet();
+            return new InitProducerIdResponse().setErrorCode(ErrorCode.CLUSTER_AUTHORIZATION_FAILED.code());
+        });
+        Sender sender = new Sender(ProducerConfig.defaults(), client, cluster, loop);
+        var denied = sender.send(RECORD).toCompletableFuture();
+        scheduler.advance(Duration.ofSeconds(10));
+        assertThat(denied).failsWithin(Duration.ZERO).withThrowableThat().withMessageContaining("Write on the topic");
+        assertThat(denials).as("an idle producer does not keep asking").hasValueLessThan(4);
+
+        takeRecords(ErrorCode.NONE);
+        var granted = sender.send(RECORD).toCompletableFuture();
+        scheduler.advance(Duration.ofSeconds(1));
+        assertThat(granted).isCompleted();
+    }
+
     /** The send has already failed, so the application would not learn that the record was written. */
     @Test
     void aClosedProducerSendsNothingAgain() {
