@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Decides which of a source's ACLs a link copies, and what it reports about the others. */
 final class AclSelection {
@@ -43,6 +45,23 @@ final class AclSelection {
 
     boolean sourceHasAcls() {
         return !all.isEmpty();
+    }
+
+    /** Those of these ACLs that the source lacks, and that concern a transactional id or a selected group. */
+    Stream<Acl> missingClientRights(List<Acl> local) {
+        Set<Acl> present =
+                all.stream().flatMap(acl -> Stream.ofNullable(acl.toAcl())).collect(Collectors.toSet());
+        List<String> named = scope.link()
+                .settings()
+                .getOrDefault(LinkSettingNames.GROUPS, "")
+                .lines()
+                .toList();
+        return local.stream()
+                .filter(acl -> !present.contains(acl))
+                .filter(acl -> acl.resourceType() == ResourceType.TRANSACTIONAL_ID
+                        || (acl.resourceType() == ResourceType.GROUP
+                                && (scope.groups().test(acl.resourceName())
+                                        || named.stream().anyMatch(acl::covers))));
     }
 
     private boolean applies(SourceAcl acl) {

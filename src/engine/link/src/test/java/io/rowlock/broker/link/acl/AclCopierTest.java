@@ -200,6 +200,30 @@ class AclCopierTest {
         assertThat(beforePromotion("orders")).isEmpty();
     }
 
+    @Test
+    void aRevokedRightOnAGroupOrATransactionalIdHoldsBackAFailback() {
+        UUID id = new UUID(1, 1);
+        localTopics.add(new TopicInfo(
+                id,
+                "orders",
+                false,
+                List.of(),
+                LinkedTopic.copying(link.name(), id, id).addForFailback(Map.of(), 1)));
+        Acl group = acl("ALLOW READ GROUP LITERAL billing " + READ.principal());
+        Acl transactions = acl("ALLOW WRITE TRANSACTIONAL_ID PREFIXED billing- " + READ.principal());
+        Acl unrelated = acl("ALLOW WRITE TRANSACTIONAL_ID LITERAL payroll User:payroll");
+        update(entries -> AclRules.create(entries, List.of(READ, group, transactions, unrelated)));
+
+        sourceHas(READ);
+        assertThat(beforePromotion("orders"))
+                .allMatch(LinkFinding::blocking)
+                .extracting(LinkFinding::subject)
+                .containsExactlyInAnyOrder("ACL " + group, "ACL " + transactions);
+
+        sourceHas(READ, group, transactions);
+        assertThat(beforePromotion("orders")).isEmpty();
+    }
+
     private List<LinkFinding> beforePromotion(String topic) {
         copy(link);
         return Wait.result(copier.beforePromotion(scope(link), topic::equals));
