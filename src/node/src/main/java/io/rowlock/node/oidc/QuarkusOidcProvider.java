@@ -56,6 +56,11 @@ public final class QuarkusOidcProvider implements OidcProvider {
     }
 
     @Override
+    public String identity() {
+        return String.join("\n", settings.issuer(), settings.clientId(), settings.userClaim(), settings.userPrefix());
+    }
+
+    @Override
     public CompletionStage<String> begin(RoutingContext context, String stateKey) {
         return run(context, stateKey, () -> authenticator.getChallenge(context).map(QuarkusOidcProvider::location));
     }

@@ -23,10 +23,10 @@ final class Guards {
     private volatile boolean stopping;
 
     /** @param gateway supplies null while the node does not serve */
-    Guards(HttpSettings settings, Supplier<@Nullable BrokerGateway> gateway) {
+    Guards(HttpSettings settings, @Nullable OidcProvider oidc, Supplier<@Nullable BrokerGateway> gateway) {
         this.gateway = gateway;
         this.sources = new SourcePolicy(settings);
-        this.logins = new HttpLogins(sources);
+        this.logins = new HttpLogins(sources, oidc == null ? "" : oidc.identity());
         this.slots = new RequestSlots(settings);
         long bytes = Math.max(
                 2L * settings.maxBodyBytes() + UPLOAD_BYTES_SPARE,

@@ -14,8 +14,12 @@ import io.vertx.ext.web.RoutingContext;
 import java.util.Base64;
 import java.util.concurrent.CompletionStage;
 
-/** Finds the principal of a request. */
-record HttpLogins(SourcePolicy sources) {
+/**
+ * Finds the principal of a request.
+ *
+ * @param provider the {@link OidcProvider#identity}, or empty without single sign-on
+ */
+record HttpLogins(SourcePolicy sources, String provider) {
 
     static final String SESSION_COOKIE = "rowlock_session";
 
@@ -34,10 +38,10 @@ record HttpLogins(SourcePolicy sources) {
             return withHeader(context, source, gateway.logins(), authorization);
         }
         Cookie session = context.request().getCookie(SESSION_COOKIE);
-        Principal user = session == null ? null : gateway.logins().withSession(session.getValue());
+        Principal user = session == null ? null : gateway.logins().withSession(provider, session.getValue());
         if (session != null && user != null) {
             String token = session.getValue();
-            Callers.setCredential(context, () -> gateway.logins().withSession(token) != null);
+            Callers.setCredential(context, () -> gateway.logins().withSession(provider, token) != null);
             return Future.succeededFuture(user);
         }
         if (!gateway.admitsAnonymous()) {

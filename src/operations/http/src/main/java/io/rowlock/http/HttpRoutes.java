@@ -45,7 +45,7 @@ public final class HttpRoutes implements Handler<RoutingContext> {
             Supplier<@Nullable BrokerGateway> gateway) {
         this.vertx = vertx;
         this.settings = settings;
-        this.guards = new Guards(settings, gateway);
+        this.guards = new Guards(settings, oidc, gateway);
         this.sources = new SourcePolicy(settings);
         this.unnamedMetrics = unnamedMetrics;
         List<HttpFeature> all = new ArrayList<>(features);

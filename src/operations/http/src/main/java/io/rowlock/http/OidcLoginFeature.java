@@ -111,7 +111,7 @@ final class OidcLoginFeature implements HttpFeature {
     private void startSession(RoutingContext context, CallerLogins logins, String user) {
         String token;
         try {
-            token = logins.startExternalSession(user, lifetime);
+            token = logins.startExternalSession(provider.identity(), user, lifetime);
         } catch (LoginFailedException rejected) {
             reject(context, logins, user, new OidcFailure(Kind.NAME, String.valueOf(rejected.getMessage())));
             return;

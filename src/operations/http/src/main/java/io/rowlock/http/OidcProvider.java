@@ -19,6 +19,9 @@ public interface OidcProvider {
     /** The console's address in a browser, with a trailing slash. */
     URI consoleUrl();
 
+    /** The settings that decide who a user is, as a text that is not empty. A session ends when it changes. */
+    String identity();
+
     /**
      * Adds a cookie with the login's state to the response, and completes with the URL of the provider's login page.
      *

@@ -108,7 +108,7 @@ record SessionFeature(
         Future<Void> ended = session == null
                 ? Future.succeededFuture()
                 : Future.fromCompletionStage(
-                                gateway.get().logins().endSession(session.getValue()),
+                                gateway.get().logins().endSession(logins.provider(), session.getValue()),
                                 context.vertx().getOrCreateContext())
                         .timeout(LOGOUT_TIMEOUT_SECONDS, TimeUnit.SECONDS);
         ended.onComplete(outcome -> {

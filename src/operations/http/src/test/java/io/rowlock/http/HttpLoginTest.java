@@ -265,12 +265,12 @@ class HttpLoginTest {
                 .mapToObj(hours -> startSession("grace", Duration.ofHours(hours)))
                 .toList();
 
-        ended.forEach(token -> Wait.result(logins.endSession(token)));
+        ended.forEach(token -> Wait.result(logins.endSession("", token)));
 
-        assertThat(ended).allMatch(token -> logins.withSession(token) == null);
-        assertThat(logins.withSession(older)).isNull();
-        assertThat(logins.withSession(newer)).isEqualTo(Principal.user("grace"));
-        assertThat(logins.withSession(otherUser)).isEqualTo(Principal.user("ada"));
+        assertThat(ended).allMatch(token -> logins.withSession("", token) == null);
+        assertThat(logins.withSession("", older)).isNull();
+        assertThat(logins.withSession("", newer)).isEqualTo(Principal.user("grace"));
+        assertThat(logins.withSession("", otherUser)).isEqualTo(Principal.user("ada"));
     }
 
     private String startSession(String user, Duration lifetime) {

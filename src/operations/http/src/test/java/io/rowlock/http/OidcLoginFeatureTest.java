@@ -20,6 +20,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -43,16 +44,21 @@ class OidcLoginFeatureTest implements OidcProvider {
     private final AtomicInteger waiting = new AtomicInteger();
     private HttpFixture fixture;
     private Server server;
+    private String identity = "staff";
 
     @BeforeAll
     void start(@TempDir Path data) throws IOException {
         fixture = new HttpFixture(data, 1);
         fixture.secure();
-        server = fixture.serve(new HttpRoutes(
+        server = serve(this);
+    }
+
+    private Server serve(@Nullable OidcProvider provider) {
+        return fixture.serve(new HttpRoutes(
                 fixture.vertx(),
                 HttpFixture.DEFAULTS,
                 List.of(new EchoFeature("/api/v1", false)),
-                this,
+                provider,
                 context -> context.end("unnamed"),
                 () -> fixture.gateway(1)));
     }
@@ -65,6 +71,11 @@ class OidcLoginFeatureTest implements OidcProvider {
     @Override
     public URI consoleUrl() {
         return URI.create(CONSOLE);
+    }
+
+    @Override
+    public String identity() {
+        return identity;
     }
 
     @Override
@@ -91,8 +102,25 @@ class OidcLoginFeatureTest implements OidcProvider {
     }
 
     private HttpResponse<String> userOf(HttpResponse<String> login) {
-        return server.send(server.request("/api/v1/user")
+        return userOf(server, login);
+    }
+
+    private static HttpResponse<String> userOf(Server node, HttpResponse<String> login) {
+        return node.send(node.request("/api/v1/user")
                 .header("Cookie", header(login, "Set-Cookie").replaceFirst(";.*", "")));
+    }
+
+    @Test
+    void aSessionEndsWhenItsProviderIsRemovedOrReplaced() {
+        HttpResponse<String> login = logIn("oidc/ada");
+        Server restarted = serve(this);
+        identity = "customers";
+        Server replaced = serve(this);
+        identity = "staff";
+
+        assertThat(userOf(restarted, login).statusCode()).isEqualTo(200);
+        assertThat(userOf(replaced, login).statusCode()).isEqualTo(401);
+        assertThat(userOf(serve(null), login).statusCode()).isEqualTo(401);
     }
 
     @Test

@@ -115,10 +115,11 @@ public final class CallerLogins {
     /**
      * Returns a session token for a user whom an identity provider has authenticated.
      *
+     * @param provider names that provider, and is not empty
      * @throws LoginFailedException if the name is invalid, or belongs to another kind of user; the caller reports that to {@link
      *     #externalLoginFailed}
      */
-    public String startExternalSession(String user, Duration lifetime) {
+    public String startExternalSession(String provider, String user, Duration lifetime) {
         MetadataImage now = image.get();
         if (!ScramChanges.isValidName(user) || !UTF_8.newEncoder().canEncode(user)) {
             throw new LoginFailedException("the name is too long, or has an invalid character");
@@ -127,7 +128,7 @@ public final class CallerLogins {
             throw new LoginFailedException("the name is ANONYMOUS, or belongs to a user with a password");
         }
         authenticator.succeeded(SaslMechanism.OAUTHBEARER);
-        return SessionTokens.issueExternal(now, user, clock.wallMillis() + lifetime.toMillis());
+        return SessionTokens.issueExternal(now, provider, user, clock.wallMillis() + lifetime.toMillis());
     }
 
     /** Counts a failed login at an identity provider, and writes it to the audit log. */
@@ -140,16 +141,20 @@ public final class CallerLogins {
         return SessionTokens.sign(image.get(), "external login", "state");
     }
 
-    /** Returns the user of a session, or null if the token is invalid or has expired. */
-    public @Nullable Principal withSession(String token) {
-        SessionTokens.Session session = SessionTokens.verify(image.get(), token, clock.wallMillis());
+    /**
+     * Returns the user of a session, or null if the token is invalid or has expired.
+     *
+     * @param provider the identity provider that this node trusts, or empty
+     */
+    public @Nullable Principal withSession(String provider, String token) {
+        SessionTokens.Session session = SessionTokens.verify(image.get(), provider, token, clock.wallMillis());
         return session == null ? null : Principal.user(session.user());
     }
 
     /** Makes all nodes reject a session token. Completes when this node does, and fails if the logout cannot be stored. */
-    public CompletionStage<Void> endSession(String token) {
+    public CompletionStage<Void> endSession(String provider, String token) {
         long nowMillis = clock.wallMillis();
-        SessionTokens.Session session = SessionTokens.verify(image.get(), token, nowMillis);
+        SessionTokens.Session session = SessionTokens.verify(image.get(), provider, token, nowMillis);
         if (session == null) {
             return CompletableFuture.completedFuture(null);
         }

@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Signed tokens of the form {@code user.expiry.signature}, which every node can verify. The signature also covers the user's
  * credentials, so a new password or a deleted user ends the session. A user without credentials has logged in at an identity
- * provider. That token is signed with another key, so it is never valid for a user with a password.
+ * provider. That token is signed with another key, so it is never valid for a user with a password. Its signature covers the
+ * provider, so the session ends when a node no longer trusts that.
  */
 final class SessionTokens {
 
@@ -31,17 +32,21 @@ final class SessionTokens {
     }
 
     /** For a user of an identity provider. */
-    static String issueExternal(MetadataImage image, String user, long expiresAtMillis) {
+    static String issueExternal(MetadataImage image, String provider, String user, long expiresAtMillis) {
         String claims = claims(user, expiresAtMillis);
-        return claims + "." + sign(image, "external session", claims);
+        return claims + "." + sign(image, "external session", provider + "\0" + claims);
     }
 
     private static String claims(String user, long expiresAtMillis) {
         return encode(user.getBytes(UTF_8)) + "." + expiresAtMillis;
     }
 
-    /** Returns null unless the token is valid now. */
-    static @Nullable Session verify(MetadataImage image, String token, long nowMillis) {
+    /**
+     * Returns null unless the token is valid now.
+     *
+     * @param provider the identity provider that this node trusts, or empty. No token is issued for an empty one
+     */
+    static @Nullable Session verify(MetadataImage image, String provider, String token, long nowMillis) {
         Matcher parts = TOKEN.matcher(token);
         if (!parts.matches()) {
             return null;
@@ -50,7 +55,7 @@ final class SessionTokens {
         long expiresAtMillis = Long.parseLong(parts.group(2));
         String expected = ScramUsers.in(image).names().contains(user)
                 ? issue(image, user, expiresAtMillis)
-                : issueExternal(image, user, expiresAtMillis);
+                : issueExternal(image, provider, user, expiresAtMillis);
         boolean signed = MessageDigest.isEqual(expected.getBytes(UTF_8), token.getBytes(UTF_8));
         Session session = new Session(user, expiresAtMillis);
         return signed
