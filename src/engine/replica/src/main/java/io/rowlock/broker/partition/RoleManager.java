@@ -7,10 +7,13 @@ import io.rowlock.log.AppendOrigin;
 import io.rowlock.log.PartitionLog;
 import io.rowlock.log.StageResult;
 import io.rowlock.protocol.ErrorCode;
+import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /** Holds the {@link Role} of one replica, and replaces it when the leader or the leader epoch changes. Confined to the partition's owner. */
 final class RoleManager {
+
+    private static final Duration DISK_FULL_PAUSE = Duration.ofSeconds(1);
 
     private final Partition partition;
     private final ReplicaEnvironment environment;
@@ -29,6 +32,9 @@ final class RoleManager {
     private boolean admitted;
 
     private OffsetGap gap = OffsetGap.NONE;
+
+    /** Whether the first write as the leader has hit a full disk. Its rollback would otherwise repeat it at once, without end. */
+    private boolean awaitsSpace;
 
     private boolean closing;
 
@@ -116,11 +122,17 @@ final class RoleManager {
             leader.updateAssignment(info, minInSyncReplicas);
             return;
         }
+        if (awaitsSpace) {
+            return;
+        }
         long start = log.endOffset();
         if (!log.change(
                         "cannot record the start of leader epoch " + info.leaderEpoch(),
                         current -> current.assignEpochStart(info.leaderEpoch(), start))
                 || !leaveGap(info.leaderEpoch(), start)) {
+            if (log.rollingBack()) {
+                retryLater();
+            }
             return;
         }
         if (role instanceof FollowerRole follower) {
@@ -132,6 +144,14 @@ final class RoleManager {
                 partition, environment, log, published, appends, info, brokerEpoch, minInSyncReplicas, start);
         role = next;
         next.begin();
+    }
+
+    private void retryLater() {
+        awaitsSpace = true;
+        partition.schedule(DISK_FULL_PAUSE, () -> {
+            awaitsSpace = false;
+            partition.updateRole();
+        });
     }
 
     /** Returns false if the write has failed. A log that a link copies keeps the offsets of its source. */

@@ -12,8 +12,10 @@ import java.util.Objects;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs {@link OutboxSimulation}. */
 class OutboxSimulationTest {
@@ -46,6 +48,14 @@ class OutboxSimulationTest {
                 "late cancels",
                 "sink writes rejected",
                 "records scheduled by an intake");
+    }
+
+    /** A node that repeated the write at once would never let the simulated time pass. */
+    @ParameterizedTest
+    @ValueSource(longs = {292627634000141L, 292627634000227L})
+    @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void aLeaderWhoseOffsetGapHitsAFullDiskWaitsForSpace(long seed) {
+        assertThat(simulation.apply(seed)).isNull();
     }
 
     @Test
