@@ -250,7 +250,7 @@ class OffsetCommitTest {
         TopicPartition gone = new TopicPartition(topic, 0);
         TopicPartition stays = new TopicPartition(Clients.topic(server, "stays", 1, Map.of()), 0);
         try (Admin admin = Clients.admin(server);
-                Consumer<byte[], byte[]> consumer = consumer(server, Map.of())) {
+                Consumer<byte[], byte[]> consumer = consumer(server, Map.of("allow.auto.create.topics", false))) {
             consumer.assign(List.of(gone, stays));
             consumer.commitSync(Map.of(gone, new OffsetAndMetadata(5), stays, new OffsetAndMetadata(5)));
             Clients.done(admin.deleteTopics(List.of(topic)).all());
