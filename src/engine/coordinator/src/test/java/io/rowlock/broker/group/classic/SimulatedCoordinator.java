@@ -65,10 +65,12 @@ final class SimulatedCoordinator {
             newest = new Write();
             writes.add(newest);
         }
-        if (newest == null) {
-            effects.responses().forEach(answer -> answer.send(now));
-        } else {
-            newest.answers.addAll(effects.responses());
+        for (DeferredResponse answer : effects.responses()) {
+            if (newest != null && (effects.write() || answer.awaitsPendingWrite())) {
+                newest.answers.add(answer);
+            } else {
+                answer.send(now);
+            }
         }
         check();
     }
