@@ -58,7 +58,7 @@ final class ConsumerLosses {
         return name.replaceAll("\\p{Cc}", " ");
     }
 
-    /** So many offsets may include those that a partition has left out after an election. */
+    /** So many offsets may include those that a partition has left out after a loss. */
     static String countLost(long offsets) {
         return (offsets >= OffsetGap.MARGIN ? "up to " : "") + count(offsets);
     }

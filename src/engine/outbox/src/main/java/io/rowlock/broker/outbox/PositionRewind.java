@@ -23,12 +23,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * Lowers the positions of a database that belong to a former history, before the relay writes to the new one. Confined to the relay's thread.
  *
- * <p>A backup ends at offset 100, and the database survives with position 150. The restored topic gives offsets 100 to 149 to new records,
- * which {@code rowlock.consume} would take for processed.
+ * <p>A backup ends at offset 100, and the database survives with position 150. An operator must learn that the database has the effects
+ * of lost records. If no gap covers their offsets, {@code rowlock.consume} would also take new records for processed.
  *
  * <p>The former cluster may still run after the divergence, so a newer position can belong to it too. Such a position
  * is lowered if its epoch is from before a restore. During the first day, it is also lowered if it has no epoch and
- * lies beyond the log end. The relay then cannot start without the leaders of those partitions.
+ * lies in the gap or beyond the log end. The relay then cannot start without the leaders of those partitions.
  */
 final class PositionRewind {
 
@@ -89,7 +89,11 @@ final class PositionRewind {
                         || divergence.follows(position.partition(), position.leaderEpoch())) {
                     lowered.merge(position, divergence.end(position.partition()), Math::min);
                 } else if (position.leaderEpoch() < 0 && now - divergence.atMillis() < OVERLAP_MILLIS) {
-                    doubtful.add(position);
+                    if (divergence.isInGap(position.partition(), position.nextOffset())) {
+                        lowered.merge(position, divergence.end(position.partition()), Math::min);
+                    } else {
+                        doubtful.add(position);
+                    }
                 }
             }
         }

@@ -281,7 +281,7 @@ public final class Partition {
         lifecycle.reportConditionIfChanged();
     }
 
-    /** Whether an election has left an {@link OffsetGap} in this partition. Any thread. */
+    /** Whether an election or a restore has left an {@link OffsetGap} in this partition. Any thread. */
     public boolean hasGap() {
         return hasGap;
     }

@@ -46,6 +46,7 @@ public final class EventSequence {
     private final Consumer<ClusterEvent> beginning;
     private SimSite site;
     private long seed;
+    private Map<Long, String> lostPayments = Map.of();
 
     public EventSequence(long seed, Backups backups) {
         this.seed = seed;
@@ -62,10 +63,20 @@ public final class EventSequence {
         for (ClusterEvent event : events) {
             apply(event);
             application.work(site);
+            verifyNoOffsetIsReused();
             site.awaitBackup();
             acknowledgeLosses(event);
         }
         application.verify(site);
+    }
+
+    /** A consumer that has read the lost site, and checks no leader epochs, would skip such a record. */
+    private void verifyNoOffsetIsReused() {
+        site.read(SiteApplication.PAYMENTS, 0, 0)
+                .forEach((offset, record) -> assertThat(record)
+                        .as("the payment at offset " + offset)
+                        .isEqualTo(lostPayments.getOrDefault(offset, record)));
+        lostPayments = Map.of();
     }
 
     private void acknowledgeLosses(ClusterEvent event) {
@@ -186,6 +197,7 @@ public final class EventSequence {
 
     private void loseSite() {
         application.work(site);
+        lostPayments = site.read(SiteApplication.PAYMENTS, 0, 0);
         site.node.kill();
         application.enqueuePayments(site);
         site.advance(2);

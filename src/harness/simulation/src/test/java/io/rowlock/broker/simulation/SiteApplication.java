@@ -34,7 +34,7 @@ final class SiteApplication {
     static final String PRICES = "prices";
     static final String ARCHIVE = "archive";
     private static final String LEDGER = "ledger";
-    private static final String PAYMENTS = "payments";
+    static final String PAYMENTS = "payments";
     private static final Map<String, String> WORKER_SETTINGS = Map.of("share.auto.offset.reset", "earliest");
 
     final SimOutbox database;

@@ -2,6 +2,7 @@ package io.rowlock.systemtest.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rowlock.broker.cluster.loss.OffsetGap;
 import io.rowlock.systemtest.Clients;
 import io.rowlock.systemtest.Login;
 import io.rowlock.systemtest.PemFiles;
@@ -263,7 +264,7 @@ class BucketRestoreTest {
 
     private void checkRightsAndSchemas(RowlockCluster cluster) {
         Login alice = login(cluster, "alice");
-        assertThat(Clients.get(alice.send("archive", 0, new byte[1])).offset()).isEqualTo(RECORDS);
+        assertThat(Clients.get(alice.send("archive", 0, new byte[1])).offset()).isEqualTo(RECORDS + OffsetGap.MARGIN);
         assertThat(Clients.failure(alice.send("ledger", 0, new byte[1])))
                 .isInstanceOf(TopicAuthorizationException.class);
         RegistryHttp registry = new RegistryHttp(cluster.node(3), "admin:secret");

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.rowlock.broker.cluster.loss.OffsetGap;
 import io.rowlock.systemtest.Clients;
 import io.rowlock.systemtest.OutboxDatabase;
 import io.rowlock.systemtest.OutputOnFailure;
@@ -184,7 +185,10 @@ class TwoDisastersTest {
         restored.start();
         shop.await(ROWS, "230");
         assertThat(shop.query(POSITION)).containsExactly("100");
-        assertThat(book(100, 180)).isEqualTo(80);
+        long first = 100 + OffsetGap.MARGIN;
+        assertThat(shop.query("SELECT min(record_offset) FROM payment WHERE record_offset >= 150"))
+                .containsExactly(Long.toString(first));
+        assertThat(book(first, first + 80)).isEqualTo(80);
     }
 
     private void lowerThePositionsOfAnUnattachedDatabase() throws SQLException {
@@ -193,9 +197,9 @@ class TwoDisastersTest {
                 "SELECT rowlock.consume('g', 'payments', 0, 149), rowlock.consume('g', 'jobs', 0, 4), rowlock.consume('g', 'late', 0, 9)");
         // The positions are older than the restore, except for that of a consumer which has read the restored cluster.
         other.own("UPDATE rowlock.consumer_position SET updated_at = now() - interval '1 day'");
-        other.run("SELECT rowlock.consume('started', 'payments', 0, 169)");
+        other.run("SELECT rowlock.consume('started', 'payments', 0, 1000169)");
         assertThat(other.movePositions(restored, "--yes").err()).contains("changed since and not lowered: 1 position");
-        assertThat(other.query(POSITION + " ORDER BY group_id, topic")).containsExactly("5", "0", "100", "170");
+        assertThat(other.query(POSITION + " ORDER BY group_id, topic")).containsExactly("5", "0", "100", "1000170");
     }
 
     private void theDoctorListsTheLoss() throws IOException {
@@ -296,7 +300,7 @@ class TwoDisastersTest {
     }
 
     /** Returns how many of these offsets were new. */
-    private int book(int from, int to) throws SQLException {
+    private int book(long from, long to) throws SQLException {
         return Collections.frequency(
                 shop.query("SELECT rowlock.consume('billing', 'payments', 0, n) FROM generate_series(" + from + ", "
                         + (to - 1) + ") AS n"),

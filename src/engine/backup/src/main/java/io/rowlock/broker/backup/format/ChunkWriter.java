@@ -3,6 +3,7 @@ package io.rowlock.broker.backup.format;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.rowlock.broker.cluster.image.PartitionId;
+import io.rowlock.broker.partition.GapBatches;
 import io.rowlock.broker.partition.fetch.FetchedBatches;
 import io.rowlock.log.epoch.LeaderEpochs;
 import io.rowlock.log.transaction.AbortedTransaction;
@@ -100,7 +101,7 @@ public final class ChunkWriter {
         } else if (batch.isTransactional()) {
             unfinished.add(batch.producerId());
         }
-        compacted |= batch.baseOffset() > end || batch.count() <= batch.lastOffsetDelta();
+        compacted |= GapBatches.lacksRecords(batch, end);
         end = batch.nextOffset();
     }
 

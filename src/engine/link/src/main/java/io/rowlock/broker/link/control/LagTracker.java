@@ -65,6 +65,12 @@ final class LagTracker {
         }
     }
 
+    /** The source's last known end, or 0. */
+    synchronized long sourceEnd(PartitionId id) {
+        Lag lag = lags.get(id);
+        return lag == null ? 0 : lag.end;
+    }
+
     /** How long the source's end was seen to stay the same. */
     synchronized long quietMillis(PartitionId id) {
         Lag lag = lags.get(id);

@@ -319,7 +319,7 @@ final class LinkSession {
             if (hasBoundary) {
                 return Optional.of(topic.changeTo(link.with(LinkedTopic.State.FAILING_OVER)));
             }
-            return failedOver ? Optional.of(topic.failOver(node.clock().wallMillis())) : Optional.empty();
+            return failedOver ? Optional.of(failOver(topic)) : Optional.empty();
         }
         if (link.state().isFinal() || !progress.all(topic.info(), report -> report.boundary() >= 0)) {
             return Optional.empty();
@@ -332,7 +332,12 @@ final class LinkSession {
                         ? LinkedTopic.State.PROMOTED
                         : LinkedTopic.State.FAILED_OVER,
                 progress.values(topic.info(), report -> report.copiedEnd()),
-                progress.values(topic.info(), report -> report.boundary()))));
+                progress.values(topic.info(), report -> report.boundary()),
+                List.of())));
+    }
+
+    ConfigChange failOver(LocalTopic topic) {
+        return topic.failOver(lags, node.clock().wallMillis());
     }
 
     /** See {@link Promotion}. */

@@ -15,6 +15,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 
 /** A topic of this cluster together with its link state, as one image has it. */
 record LocalTopic(TopicInfo info, LinkedTopic link) {
@@ -71,8 +72,11 @@ record LocalTopic(TopicInfo info, LinkedTopic link) {
         return change(next::addTo);
     }
 
-    ConfigChange failOver(long nowMillis) {
-        return change(configs -> link.addFailover(configs, nowMillis));
+    ConfigChange failOver(LagTracker lags, long nowMillis) {
+        List<Long> sourceEnds = IntStream.range(0, partitionCount())
+                .mapToObj(index -> lags.sourceEnd(id(index)))
+                .toList();
+        return change(configs -> link.addFailover(configs, sourceEnds, nowMillis));
     }
 
     /** Commits the changes, and completes when this node has applied them. Skips topics that were deleted. */

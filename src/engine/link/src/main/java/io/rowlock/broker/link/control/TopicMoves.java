@@ -74,7 +74,7 @@ record TopicMoves(LinkEnvironment node, LinkCoordinator coordinator, LinkDefinit
                         node,
                         selected(session, request).stream()
                                 .filter(LocalTopic::isCopying)
-                                .map(topic -> topic.failOver(node.clock().wallMillis()))
+                                .map(session::failOver)
                                 .toList()))
                 .thenCompose(done -> awaitBoundaries(session, request, session.lastProblems()));
     }

@@ -1,6 +1,7 @@
 package io.rowlock.broker.link.copy;
 
 import io.netty.buffer.ByteBuf;
+import io.rowlock.broker.partition.GapBatches;
 import io.rowlock.broker.partition.fetch.FetchedBatches;
 import io.rowlock.log.transaction.EndTransactionMarker;
 import io.rowlock.protocol.record.RecordBatch;
@@ -34,7 +35,7 @@ record SourceBatches(ByteBuf bytes, long baseOffset, long nextOffset, int source
         for (RecordBatch batch = first;
                 batch != null && batch.partitionLeaderEpoch() == sourceEpoch;
                 batch = completeBatch(records, at)) {
-            thinned |= batch.baseOffset() > next || batch.count() <= batch.lastOffsetDelta();
+            thinned |= GapBatches.lacksRecords(batch, next);
             batch.setPartitionLeaderEpoch(leaderEpoch);
             next = batch.nextOffset();
             at += batch.sizeInBytes();

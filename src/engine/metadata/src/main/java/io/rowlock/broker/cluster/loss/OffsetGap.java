@@ -12,17 +12,17 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The offsets that a partition leaves out after an election that may have lost records.
+ * The offsets that a partition leaves out after an election that may have lost records, or after a restore of the cluster.
  *
  * <p>A consumer has read up to offset 200, and the new leader's log ends at 100. If new records took the offsets from 100 on, a consumer
  * that does not check leader epochs would skip a hundred of them.
  *
- * @param lastEpoch the partition's leader epoch before the election
+ * @param lastEpoch the partition's leader epoch before the election or the restore
  * @param floor no new record gets a lower offset
  */
 public record OffsetGap(int lastEpoch, long floor) {
 
-    /** Covers the records that were acknowledged after the former leader last reported its high watermark. */
+    /** Covers the records that were acknowledged after the former leader last reported its high watermark, or after the last backup. */
     public static final long MARGIN = 1_000_000;
 
     public static final OffsetGap NONE = new OffsetGap(-1, 0);

@@ -13,6 +13,7 @@ import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.cluster.link.LinkDefinition;
 import io.rowlock.broker.cluster.loss.Divergence;
 import io.rowlock.broker.cluster.loss.Loss;
+import io.rowlock.broker.cluster.loss.OffsetGap;
 import io.rowlock.broker.cluster.rules.MetadataChange.BrokerConfigsChanged;
 import io.rowlock.broker.cluster.rules.MetadataChange.PartitionsCreated;
 import io.rowlock.broker.cluster.rules.MetadataChange.ProducerIdsAllocated;
@@ -27,6 +28,8 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
 
 /**
@@ -87,7 +90,28 @@ public final class BucketRestoreRules {
                 .storeIn(entries);
         new RestoreOrigin(image.clusterId(), backup.manifest(), true).storeIn(entries);
         Divergence.storeRestored(entries, divergences);
+        OffsetGap.store(entries, gaps(image, divergences), Set.of());
         Loss.store(entries, losses);
+    }
+
+    /** The original may have had records above an earlier gap that the backup does not reach. */
+    private static Map<PartitionId, OffsetGap> gaps(MetadataImage image, Map<UUID, Divergence> divergences) {
+        Map<PartitionId, OffsetGap> earlier = image.entries().get(OffsetGap.STORED);
+        Map<PartitionId, OffsetGap> gaps = new HashMap<>();
+        for (TopicInfo topic : image.topics()) {
+            Divergence divergence = Objects.requireNonNull(divergences.get(topic.id()));
+            if (!divergence.hasGap()) {
+                continue;
+            }
+            for (PartitionInfo info : topic.partitions()) {
+                PartitionId id = new PartitionId(topic.id(), info.index());
+                gaps.put(
+                        id,
+                        earlier.getOrDefault(id, OffsetGap.NONE)
+                                .next(info.leaderEpoch(), divergence.end(info.index())));
+            }
+        }
+        return gaps;
     }
 
     public static void enforceAcls(MetadataTransaction tx, int nodeId) {

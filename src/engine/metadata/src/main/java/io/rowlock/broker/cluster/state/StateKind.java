@@ -358,7 +358,7 @@ public enum StateKind {
                     "No new record is skipped. Only a consumer that passes leader epochs detects the lost ones.",
                     LOST_DISK),
             reset(
-                    "Lowered to the end of the remaining records. `rowlock doctor` or `move_positions` lists each one.",
+                    "New records follow a [gap](../design/sql.md#after-a-restore-or-a-failover). An offset beyond the remaining records is lowered, which `rowlock doctor` lists.",
                     RESTORE,
                     FAILOVER),
             kept(

@@ -180,8 +180,7 @@ public final class SinkReadService implements PeerService<SinkReadRequest, SinkR
             if (!batch.hasValidCrc()) {
                 throw new IOException("the batch at offset " + batch.baseOffset() + " fails its CRC check");
             }
-            boolean lacksRecords = batch.count() <= batch.lastOffsetDelta() && !GapBatches.isGap(batch);
-            if (batch.baseOffset() > result.nextOffset() || lacksRecords) {
+            if (GapBatches.lacksRecords(batch, result.nextOffset())) {
                 result.setCompacted(true);
             }
             result.setNextOffset(batch.nextOffset()).setLastEpoch(batch.partitionLeaderEpoch());

@@ -285,7 +285,7 @@ final class SinkPlan {
             throw new IllegalStateException(
                     "Only the table has the offsets " + divergingOffset + " to " + (before.nextOffset() - 1)
                             + " of partition " + partition
-                            + ", and new records take them. Save the table's rows, call rowlock.dematerialize, empty the table, and call rowlock.materialize again");
+                            + ", and new records may take them. Save the table's rows, call rowlock.dematerialize, empty the table, and call rowlock.materialize again");
         }
         boolean continues = !isTable || keepsRows;
         if (isTable && keepsRows) {
