@@ -87,6 +87,52 @@ class ApplyTeamsTest extends OnAFreshNode {
     }
 
     @Test
+    void theGrantsOfATeamEndWithItsResource() {
+        apply(team("members: [bob, carol], topics: [shop.*, orders, stock, prices]"), "--owner=platform");
+        asTeam("shop/a", user("app", allowing("shop.orders", "Read")) + user("bob", allowing("shop.orders", "Read")))
+                .expect(0);
+        asTeam("shop/b", user("sales", allowing("orders", "Read")) + user("depot", allowing("stock", "Read")))
+                .expect(0);
+        asTeam("shop/c", user("quotes", allowing("prices", "Read"))).expect(0);
+        String deny = rule("resource: {type: topic, name: orders}, operations: [Write], type: deny");
+        apply(deny + user("auditor", allowing("salaries", "Read")), "--owner=shop/admin");
+        run("acl create --principal reporter --operation read --topic orders");
+
+        String bank = own("Team", "bank", "members: [dave], topics: [orders]");
+        String moved = team("members: [bob, carol], topics: [shop.*, stock, prices]") + bank;
+        assertThat(unchangedBy(5, moved, "--owner=platform", "--check").out())
+                .containsPattern("delete .*User:sales .*Topic:orders.* granted by shop/b");
+        apply(moved, "--owner=platform");
+        assertThat(run("acl list")).doesNotContain("User:sales").contains("User:depot", "User:reporter", "deny");
+        assertDenied("shop/b", user("sales", allowing("orders", "Read")), "does not belong to the team");
+
+        apply(team("members: [carol], topics: [shop.*, stock, prices]"), "--owner=platform");
+        assertThat(run("acl list")).doesNotContain("User:bob").contains("User:app", "User:depot");
+        assertThat(unchangedBy(2, team("members: [], topics: [stock]"), "--owner=platform")
+                        .err())
+                .contains("has no member");
+
+        String kept = team("members: [carol], topics: [shop.*, prices]")
+                + own(
+                        "ServiceNeeds",
+                        "depot",
+                        "user: depot, acls: [{resource: {type: topic, name: stock}, operations: [Read]}]");
+        assertThat(unchangedBy(1, kept, "--owner=platform").err()).contains("--take-over");
+        apply(kept, "--owner=platform", "--take-over");
+        assertThat(run("acl list")).contains("User:depot");
+
+        run("acl delete --principal carol --yes");
+        apply(NOTHING, "--owner=platform");
+        assertThat(run("acl list"))
+                .doesNotContain("User:quotes", "shop.orders")
+                .contains("User:auditor", "User:reporter", "deny");
+    }
+
+    private static String team(String spec) {
+        return own("Team", "shop", spec);
+    }
+
+    @Test
     void aMemberNeitherEscapesNorRemovesWhatAnAdministratorHasSet() {
         apply(TEAM + topic("shop.audit", "") + user("auditor", allowing("shop.audit", "Read")), "--owner=platform");
         run("acl create --principal reporter --operation read --topic shop.orders");
@@ -142,7 +188,10 @@ class ApplyTeamsTest extends OnAFreshNode {
         assertThat(unchangedBy(2, needs("a", "unresolved: ['Channel b: it has no group.']"))
                         .err())
                 .contains("the file is incomplete: Channel b");
-        assertThat(unchangedBy(2, own("Team", "a", "topics: [shop*]") + own("Team", "b", "topics: [shopping]"))
+        assertThat(unchangedBy(
+                                2,
+                                own("Team", "a", "members: [a], topics: [shop*]")
+                                        + own("Team", "b", "members: [b], topics: [shopping]"))
                         .err())
                 .contains("gives Topic:shopping to the team b", "gives Topic:shop* to the team a");
     }

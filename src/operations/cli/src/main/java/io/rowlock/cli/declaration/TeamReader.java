@@ -51,6 +51,10 @@ final class TeamReader {
                         "transactionalIds",
                         ResourceType.TRANSACTIONAL_ID)
                 .forEach((field, type) -> spec.get(field).items().forEach(item -> add(resources, team, item, type)));
+        if (spec.get("members").items().isEmpty()) {
+            throw name.error("has no member, which would delete the ACLs that the team has granted."
+                    + " To keep them, name another member. To delete them, remove the Team.");
+        }
         for (Field member : spec.get("members").items()) {
             String principal = Vocabulary.principal(member);
             rights.add(

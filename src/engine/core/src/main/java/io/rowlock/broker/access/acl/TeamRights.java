@@ -55,10 +55,13 @@ public final class TeamRights {
         }
         return new TeamRights(
                 teamOf(owner),
-                allowed.stream()
-                        .filter(acl -> acl.operation() == AclOperation.ALL && TYPES.contains(acl.resourceType()))
-                        .toList(),
+                allowed.stream().filter(TeamRights::isResource).toList(),
                 own.stream().filter(acl -> acl.permission() == Permission.DENY).toList());
+    }
+
+    /** Whether a member's ALLOW gives a resource to its team. */
+    static boolean isResource(Acl allow) {
+        return allow.operation() == AclOperation.ALL && TYPES.contains(allow.resourceType());
     }
 
     /** Whether the ACL lets its principal use the owner. */
@@ -127,7 +130,7 @@ public final class TeamRights {
     }
 
     /** Whether the pattern of one ACL selects every resource that the other selects. */
-    private static boolean contains(Acl outer, Acl inner) {
+    static boolean contains(Acl outer, Acl inner) {
         if (outer.resourceType() != inner.resourceType()) {
             return false;
         }

@@ -14,6 +14,7 @@ import io.rowlock.broker.access.acl.AclRules;
 import io.rowlock.broker.access.acl.AclSet;
 import io.rowlock.broker.access.acl.Administrators;
 import io.rowlock.broker.access.acl.TeamRights;
+import io.rowlock.broker.access.acl.Teams;
 import io.rowlock.broker.access.quota.ClientQuotas;
 import io.rowlock.broker.cluster.image.EntryEditor;
 import io.rowlock.broker.security.sasl.ScramChanges;
@@ -31,6 +32,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import java.util.zip.CRC32;
 import org.jspecify.annotations.Nullable;
 
@@ -258,6 +260,9 @@ public final class DeclarationPlan {
             Acl acl = Acl.fromKey(key);
             changes.add(Change.of(acls.remove(acl) ? DELETE : RELEASE, acl));
         }
+        if (declared.teamMember() == null && !ownership.lost().isEmpty()) {
+            planTeamGrants(owned, ownership.lost(), acls);
+        }
         checkLimit(acls.size(), AclRules.MAX_ACLS, "ACLs");
         if (!administrators.remain(users, acls) && hasAdministrator()) {
             reject(ErrorCode.POLICY_VIOLATION, Administrators.LOCKOUT);
@@ -265,6 +270,45 @@ public final class DeclarationPlan {
         resolved.addAll(put.keySet());
         resolve(ownership.lost());
         writes.add(entries -> entries.update(AclSet.STORED, put, ownership.lost()));
+    }
+
+    /**
+     * Deletes what teams have granted on the resources that they lose. Rejecting the run instead would let a team block its own
+     * revocation.
+     *
+     * @param lost the keys of the ACLs that the owner no longer declares
+     * @param acls all ACLs after the run, from which this removes the grants
+     */
+    private void planTeamGrants(Set<Acl> owned, Set<List<String>> lost, Set<Acl> acls) {
+        List<Acl> existing = stored.get(AclSet.STORED).all();
+        // A member's ACLs may have been deleted by hand before they were removed from the files.
+        Teams before = new Teams(Stream.concat(existing.stream(), lost.stream().map(Acl::fromKey))
+                .toList());
+        Teams after = new Teams(acls);
+        var owners = stored.get(Owners.of(ObjectKind.ACL));
+        Set<List<String>> ended = new HashSet<>();
+        for (Acl acl : existing) {
+            String owner = Owners.OWNER_VALUE.find(owners, acl.key()).orElse(null);
+            if (owner == null
+                    || owner.equals(declared.owner())
+                    || owned.contains(acl)
+                    || !before.endsWith(after, owner, acl)) {
+                continue;
+            }
+            Change change = Change.of(DELETE, acl);
+            if (declared.neededAcls().contains(acl)) {
+                reject(
+                        ErrorCode.POLICY_VIOLATION,
+                        "A service needs the " + change.object() + ", which the owner " + owner
+                                + " loses with this change of its team. Pass --take-over to keep it, or remove it from the files.");
+            }
+            changes.add(new Change(DELETE, ObjectKind.ACL, change.name(), change.detail() + ", granted by " + owner));
+            acls.remove(acl);
+            ended.add(acl.key());
+        }
+        resolve(ended);
+        writes.add(entries -> entries.update(AclSet.STORED, Map.of(), ended));
+        writes.add(entries -> entries.update(Owners.of(ObjectKind.ACL), Map.of(), ended));
     }
 
     private void resolve(Set<List<String>> deleted) {
