@@ -129,22 +129,6 @@ public final class AclCopier implements MetadataCopier {
                         && topics.stream().anyMatch(acl::covers));
     }
 
-    /** The rights on groups and transactional ids that the source lacks, of the users who may use these topics. */
-    private Stream<Acl> clientRightsOnlyHere(AclSelection source, Collection<String> topics) {
-        List<Acl> allows = AclSet.in(image.get()).all().stream()
-                .filter(acl -> acl.permission() == Permission.ALLOW)
-                .toList();
-        Set<String> users = allows.stream()
-                .filter(acl -> acl.resourceType() == ResourceType.TOPIC
-                        && topics.stream().anyMatch(acl::covers))
-                .map(Acl::principal)
-                .collect(Collectors.toSet());
-        return source.missingClientRights(allows)
-                .filter(acl -> users.contains(acl.principal())
-                        || users.contains(Acl.ANY_PRINCIPAL)
-                        || acl.principal().equals(Acl.ANY_PRINCIPAL));
-    }
-
     /**
      * An operator revokes a right while the standby serves a topic. This cluster still has its original of that ACL, which a failback
      * would make valid again. Nothing tells it from an ACL that was created here later, so the operator decides.
@@ -164,7 +148,8 @@ public final class AclCopier implements MetadataCopier {
         return AclReader.read(scope)
                 .thenApply(selection -> selection.stream()
                         .flatMap(found -> Stream.concat(
-                                onlyHere(scope, found.copied(), returning), clientRightsOnlyHere(found, returning)))
+                                onlyHere(scope, found.copied(), returning),
+                                found.missingClientRights(AclSet.in(image.get()).all())))
                         .limit(FINDINGS_MAX)
                         .map(acl -> finding(
                                         "The source lacks it, and may have revoked it. Delete it here, or create it there.")

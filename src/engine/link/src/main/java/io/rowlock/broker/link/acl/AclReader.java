@@ -76,11 +76,10 @@ final class AclReader {
         SourceCluster source = scope.source();
         SourceRequest<ListGroupsResponse> list =
                 SourceRequest.of(new ListGroupsRequest(), 0, 4, ListGroupsResponse.class);
-        String named = scope.link().settings().getOrDefault(LinkSettingNames.GROUPS, "");
         return source.metadata(List.of())
                 .thenCompose(learned -> Stages.forEach(source.brokers(), broker -> source.send(broker, list)))
                 .thenApply(responses -> Stream.concat(
-                                named.lines(), responses.stream().flatMap(AclReader::groups))
+                                scope.namedGroups(), responses.stream().flatMap(AclReader::groups))
                         .filter(scope.groups())
                         .collect(Collectors.toSet()));
     }

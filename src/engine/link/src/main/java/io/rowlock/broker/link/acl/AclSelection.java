@@ -2,6 +2,7 @@ package io.rowlock.broker.link.acl;
 
 import io.rowlock.broker.access.acl.Acl;
 import io.rowlock.broker.link.spi.MetadataCopier.Scope;
+import io.rowlock.protocol.acl.Permission;
 import io.rowlock.protocol.acl.ResourceType;
 import io.rowlock.protocol.link.LinkSettingNames;
 import io.rowlock.protocol.message.AlterLinkResponse.LinkFinding;
@@ -47,21 +48,19 @@ final class AclSelection {
         return !all.isEmpty();
     }
 
-    /** Those of these ACLs that the source lacks, and that concern a transactional id or a selected group. */
+    /**
+     * Those of these ALLOWs that the source lacks, and that concern a transactional id or a selected group. Without any right on a
+     * topic, their user can still take a group's partitions, or fence a producer.
+     */
     Stream<Acl> missingClientRights(List<Acl> local) {
         Set<Acl> present =
                 all.stream().flatMap(acl -> Stream.ofNullable(acl.toAcl())).collect(Collectors.toSet());
-        List<String> named = scope.link()
-                .settings()
-                .getOrDefault(LinkSettingNames.GROUPS, "")
-                .lines()
-                .toList();
         return local.stream()
-                .filter(acl -> !present.contains(acl))
+                .filter(acl -> acl.permission() == Permission.ALLOW && !present.contains(acl))
                 .filter(acl -> acl.resourceType() == ResourceType.TRANSACTIONAL_ID
                         || (acl.resourceType() == ResourceType.GROUP
                                 && (scope.groups().test(acl.resourceName())
-                                        || named.stream().anyMatch(acl::covers))));
+                                        || scope.namedGroups().anyMatch(acl::covers))));
     }
 
     private boolean applies(SourceAcl acl) {

@@ -3,12 +3,14 @@ package io.rowlock.broker.link.spi;
 import io.rowlock.broker.cluster.link.LinkDefinition;
 import io.rowlock.broker.link.source.LinkException;
 import io.rowlock.broker.link.source.SourceCluster;
+import io.rowlock.protocol.link.LinkSettingNames;
 import io.rowlock.protocol.message.AlterLinkResponse.LinkFinding;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Copies one kind of a source's metadata, such as ACLs or schemas. A link's coordinator calls it. Two nodes may act as the coordinator
@@ -30,7 +32,13 @@ public interface MetadataCopier {
             Predicate<String> topics,
             Set<String> topicNames,
             Predicate<String> groups,
-            Set<String> orphans) {}
+            Set<String> orphans) {
+
+        /** The entries of the link's selection of groups. Some may be regular expressions. */
+        public Stream<String> namedGroups() {
+            return link.settings().getOrDefault(LinkSettingNames.GROUPS, "").lines();
+        }
+    }
 
     /** Names the kind in a link's problems, such as "ACLs". */
     String subject();

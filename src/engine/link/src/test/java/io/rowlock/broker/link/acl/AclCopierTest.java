@@ -211,16 +211,16 @@ class AclCopierTest {
                 LinkedTopic.copying(link.name(), id, id).addForFailback(Map.of(), 1)));
         Acl group = acl("ALLOW READ GROUP LITERAL billing " + READ.principal());
         Acl transactions = acl("ALLOW WRITE TRANSACTIONAL_ID PREFIXED billing- " + READ.principal());
-        Acl unrelated = acl("ALLOW WRITE TRANSACTIONAL_ID LITERAL payroll User:payroll");
-        update(entries -> AclRules.create(entries, List.of(READ, group, transactions, unrelated)));
+        Acl withoutTopics = acl("ALLOW READ GROUP LITERAL billing User:former");
+        update(entries -> AclRules.create(entries, List.of(READ, group, transactions, withoutTopics)));
 
         sourceHas(READ);
         assertThat(beforePromotion("orders"))
                 .allMatch(LinkFinding::blocking)
                 .extracting(LinkFinding::subject)
-                .containsExactlyInAnyOrder("ACL " + group, "ACL " + transactions);
+                .containsExactlyInAnyOrder("ACL " + group, "ACL " + transactions, "ACL " + withoutTopics);
 
-        sourceHas(READ, group, transactions);
+        sourceHas(READ, group, transactions, withoutTopics);
         assertThat(beforePromotion("orders")).isEmpty();
     }
 
