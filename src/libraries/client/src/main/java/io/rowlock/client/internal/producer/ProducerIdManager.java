@@ -3,6 +3,7 @@ package io.rowlock.client.internal.producer;
 import io.rowlock.client.AuthenticationException;
 import io.rowlock.client.ClientConfig;
 import io.rowlock.client.ClientException;
+import io.rowlock.client.RefusedException;
 import io.rowlock.client.internal.ApiAccess;
 import io.rowlock.client.internal.ClientLoop;
 import io.rowlock.client.internal.metadata.ClientMetadata;
@@ -29,7 +30,6 @@ final class ProducerIdManager implements ProducerSession {
     private final Runnable onChange;
     private @Nullable ProducerIdAndEpoch current;
     private @Nullable ClientException fatalError;
-    private boolean lacksRight;
     private boolean requestInFlight;
     private int failures;
     private boolean closed;
@@ -57,9 +57,10 @@ final class ProducerIdManager implements ProducerSession {
     @Override
     public @Nullable ClientException takeError() {
         ClientException error = fatalError;
-        if (error instanceof AuthenticationException || lacksRight) {
+        if (error instanceof AuthenticationException
+                || (error instanceof RefusedException refused
+                        && refused.errorCode() == ErrorCode.CLUSTER_AUTHORIZATION_FAILED)) {
             fatalError = null;
-            lacksRight = false;
         }
         return error;
     }
@@ -107,7 +108,6 @@ final class ProducerIdManager implements ProducerSession {
         if (error == ErrorCode.NONE) {
             current = new ProducerIdAndEpoch(response.producerId(), response.producerEpoch());
         } else if (error == ErrorCode.CLUSTER_AUTHORIZATION_FAILED) {
-            lacksRight = true;
             fatalError = ApiAccess.get()
                     .refused(error, "the user may not write to any topic. Grant it Write on the topic: " + error);
         } else {
