@@ -2,8 +2,6 @@ package io.rowlock.node.rebuild;
 
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.TopicInfo;
-import io.rowlock.broker.cluster.link.LinkDefinition;
-import io.rowlock.broker.link.source.LinkSettings;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -14,7 +12,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -86,13 +83,7 @@ record RebuildPlan(
         boolean current = directories.isSnapshotCurrent();
         List<Integer> absent = new ArrayList<>(directories.lostNodes());
         absent.addAll(directories.awaitedNodes());
-        Predicate<String> selected = LinkDefinition.in(directories.snapshot()).values().stream()
-                .filter(link -> link.mode().followsSource())
-                .map(LinkSettings::topicsOf)
-                .reduce(name -> false, Predicate::or);
-        return restored.stream()
-                .map(topic -> topic.build(current, absent, selected.test(topic.name())))
-                .toList();
+        return restored.stream().map(topic -> topic.build(current, absent)).toList();
     }
 
     /** The metadata to write. Its version is that of the snapshot, up to which the leader epochs are known. */

@@ -134,10 +134,10 @@ final class RebuildReport {
             }
             if (LinkedTopic.isSealed(topics.get(i).configs())
                     && (stored == null || !LinkedTopic.isSealed(stored.configs()))) {
-                lines.add(
-                        topic.name() + ": whether it is a mirror topic. A link selects it, so it is sealed. Delete it,"
-                                + " and the link copies it again. To write to it here, run rowlock link unseal "
-                                + topic.name() + ".");
+                lines.add(topic.name()
+                        + ": whether it was sealed or a mirror topic, so it is sealed. Delete a mirror topic,"
+                        + " and its link copies it again. To write to it here, run rowlock link unseal "
+                        + topic.name() + ".");
             }
             for (PartitionInfo partition : topics.get(i).partitions()) {
                 if (!topic.hasDirectory(partition.index()) && Collections.disjoint(partition.replicas(), awaited)) {

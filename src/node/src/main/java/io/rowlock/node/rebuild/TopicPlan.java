@@ -80,11 +80,12 @@ final class TopicPlan {
     /**
      * Builds the topic. A node that has a directory and is not a stored replica joins during the recovery.
      *
+     * <p>A topic whose settings are unknown may have been sealed, or be a mirror topic. It is sealed, or two clusters could accept its
+     * writes.
+     *
      * @param absentNodes the nodes without an inventory, which may hold the partitions that no other node has
-     * @param isSelected whether a link selects the topic. It may then have become a mirror topic after the snapshot, and two clusters
-     *     would accept its writes unless it is sealed
      */
-    TopicInfo build(boolean snapshotCurrent, List<Integer> absentNodes, boolean isSelected) {
+    TopicInfo build(boolean snapshotCurrent, List<Integer> absentNodes) {
         List<PartitionInfo> known = stored == null ? List.of() : stored.partitions();
         int count = Math.max(known.size(), holders.isEmpty() ? 0 : holders.lastKey() + 1);
         List<PartitionInfo> partitions = IntStream.range(0, count)
@@ -98,7 +99,7 @@ final class TopicPlan {
         Map<String, String> settings = new HashMap<>(stored == null ? Map.of() : stored.configs());
         if (stored == null || !snapshotCurrent) {
             settings.putAll(RETAIN_EVERYTHING);
-            if (isSelected && !LinkedTopic.isLinked(settings)) {
+            if (!TopicNames.isInternal(name) && !LinkedTopic.isLinked(settings)) {
                 settings = LinkedTopic.withSeal(settings, true);
             }
         }

@@ -22,13 +22,11 @@ import io.rowlock.broker.cluster.link.LinkedTopic;
 import io.rowlock.broker.cluster.store.TimelinePosition;
 import io.rowlock.log.check.LogFormats;
 import io.rowlock.node.rebuild.Inventory.Replica;
-import io.rowlock.protocol.link.LinkSettingNames;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.UUID;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,8 +35,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class RebuildPlanTest {
 
     private static final Map<String, String> COMPACT = Map.of("cleanup.policy", "compact", "segment.ms", "60000");
-    private static final Map<String, String> RETAINING =
-            Map.of("cleanup.policy", "delete", "retention.ms", "-1", "retention.bytes", "-1");
+    private static final Map<String, String> RETAINING = LinkedTopic.withSeal(
+            Map.of("cleanup.policy", "delete", "retention.ms", "-1", "retention.bytes", "-1"), true);
     private static final TopicInfo STORED = topic(ORDERS, "orders", COMPACT, List.of(List.of(2, 1), List.of(3)));
     private static final MetadataImage SNAPSHOT = snapshot(10, STORED);
 
@@ -78,28 +76,18 @@ class RebuildPlanTest {
 
     @ParameterizedTest
     @CsvSource(textBlock = """
-        running,     true,  late
-        paused,      false, late orders
-        failed-over, false, ''
+        true,  late
+        false, late orders
         """)
-    void aTopicThatMayHaveBecomeAMirrorTopicIsSealed(String mode, boolean current, String sealed) {
-        List<String> link =
-                List.of(mode, "primary", LinkSettingNames.TOPICS, ".*", LinkSettingNames.TOPICS_EXCLUDE, "local");
-        MetadataImage snapshot = MetadataSnapshot.image(
-                CLUSTER,
-                10,
-                List.of(STORED),
-                Samples.OVERRIDES,
-                MetadataEntries.of(Map.of("link", Map.of(List.of("dr"), link))));
-        Replica local = new Replica("local", new UUID(3, 3), 0, 0);
-        Inventory node = node(1, mark(11), snapshot, current, orders(0), new Replica("late", OTHER, 0, 0), local);
+    void aTopicWhoseSettingsAreUnknownIsSealed(boolean current, String sealed) {
+        Inventory node = node(1, mark(11), SNAPSHOT, current, orders(0), new Replica("late", OTHER, 0, 0));
 
         assertThat(plan(DEFAULTS, node).topics().stream()
                         .filter(topic -> LinkedTopic.isSealed(topic.configs()))
                         .map(TopicInfo::name)
                         .collect(Collectors.joining(" ")))
                 .isEqualTo(sealed);
-        assertThat(dryRun(DEFAULTS, node).contains("rowlock link unseal late")).isEqualTo(!sealed.isEmpty());
+        assertThat(dryRun(DEFAULTS, node)).contains("rowlock link unseal late");
     }
 
     @Test

@@ -1,12 +1,10 @@
 package io.rowlock.broker.link.source;
 
 import io.rowlock.broker.cluster.image.TopicNames;
-import io.rowlock.broker.cluster.link.LinkDefinition;
 import io.rowlock.protocol.link.LinkSettingNames;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.Map;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -90,17 +88,6 @@ public record LinkSettings(
 
     /** Whether the link copies a topic with this name. The name is also checked, because it becomes that of a directory. */
     public boolean selects(String topic) {
-        return selects(topics, excluded, topic);
-    }
-
-    /** The topics that a stored link selects. It needs no key, because those settings are not encrypted. */
-    public static Predicate<String> topicsOf(LinkDefinition link) {
-        NameSelector topics = selector(link.settings(), LinkSettingNames.TOPICS, "");
-        NameSelector excluded = selector(link.settings(), LinkSettingNames.TOPICS_EXCLUDE, "");
-        return topic -> selects(topics, excluded, topic);
-    }
-
-    private static boolean selects(NameSelector topics, NameSelector excluded, String topic) {
         return TopicNames.problem(topic) == null
                 && !TopicNames.isInternal(topic)
                 && topics.test(topic)
