@@ -163,7 +163,8 @@ public class BrokerEngine implements Engine {
                 new SecuredSourceNetworks(context.vertx(), clock),
                 linkReports,
                 List.of(SchemaCopier.attachTo(registry.registry(), context.metadata()::image, clock)),
-                linkKeys(context));
+                linkKeys(context),
+                context.snapshot()::hasStoredSeal);
     }
 
     private static LinkKeyring linkKeys(Context context) {

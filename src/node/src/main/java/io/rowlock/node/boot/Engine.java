@@ -12,6 +12,7 @@ import io.rowlock.broker.stats.NodeStats;
 import io.rowlock.log.LogEnvironment;
 import io.rowlock.log.directory.LogDirectory;
 import io.rowlock.node.config.NodeSettings;
+import io.rowlock.node.rebuild.SnapshotWriter;
 import io.rowlock.ports.Scheduler;
 import io.vertx.core.Vertx;
 import org.jspecify.annotations.Nullable;
@@ -36,7 +37,8 @@ public interface Engine {
             MetadataStore store,
             LeadershipStore leadershipStore,
             CoordinatorStore groupStore,
-            MetadataCache metadata) {}
+            MetadataCache metadata,
+            SnapshotWriter snapshot) {}
 
     /**
      * Opens the logs and the listeners, and blocks until clients are served. Throws {@link StartupException} for a

@@ -147,7 +147,8 @@ public class RowlockApplication implements QuarkusApplication {
                 claim, () -> RegisteredNode.read(dataSource, claim.nodeId(), claim.directoryId()), clock, scheduler));
         steps.add(new RegistryStep(registry, directory, clock, scheduler));
         steps.add(membership);
-        steps.add(new SnapshotStep(metadata, launch.directory().directory(), seen, scheduler));
+        SnapshotStep snapshot = new SnapshotStep(metadata, directory, seen, scheduler);
+        steps.add(snapshot);
         steps.add(new MetadataStep(
                 metadata,
                 new ChangeNotifications(announcementSource, failover, scheduler, metadata)
@@ -168,7 +169,8 @@ public class RowlockApplication implements QuarkusApplication {
                         store,
                         store,
                         groupStore,
-                        metadata)));
+                        metadata,
+                        snapshot.writer())));
         steps.add(new NativeHeapStep(scheduler));
         steps.add(new LeaseReminderStep(scheduler, membership.membership()));
         steps.add(new ReadyStep(membership.membership()));

@@ -25,6 +25,10 @@ final class SnapshotStep implements Step {
         this.writer = new SnapshotWriter(directory.disk(), directory.root(), seen, scheduler, worker);
     }
 
+    SnapshotWriter writer() {
+        return writer;
+    }
+
     @Override
     public String name() {
         return "metadata snapshot";

@@ -3,12 +3,17 @@ package io.rowlock.node.rebuild;
 import io.rowlock.broker.cluster.MetadataCache;
 import io.rowlock.broker.cluster.image.MetadataDelta;
 import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.cluster.image.TopicInfo;
+import io.rowlock.broker.cluster.link.LinkedTopic;
 import io.rowlock.broker.cluster.membership.LastSeenMetadataFile;
 import io.rowlock.ports.Disk;
 import io.rowlock.ports.Scheduler;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.Executor;
+import java.util.stream.Collectors;
 
 /**
  * Stores the {@link MetadataSnapshot} in the data directory whenever it changes. Writes run in the background, so no metadata
@@ -23,6 +28,7 @@ public final class SnapshotWriter implements MetadataCache.Listener {
     private final LastSeenMetadataFile seen;
     private final PacedWriter<MetadataImage> writer;
     private boolean failing;
+    private volatile Set<UUID> storedSeals = Set.of();
 
     /** @param worker runs the writes, which block */
     public SnapshotWriter(Disk disk, Path directory, LastSeenMetadataFile seen, Scheduler scheduler, Executor worker) {
@@ -39,10 +45,22 @@ public final class SnapshotWriter implements MetadataCache.Listener {
         }
     }
 
+    /** Whether the stored snapshot says that the topic is sealed. */
+    public boolean hasStoredSeal(UUID topicId) {
+        return storedSeals.contains(topicId);
+    }
+
     private int write(MetadataImage image) {
         byte[] content = MetadataSnapshot.encode(image);
+        Set<UUID> seals = image.topics().stream()
+                .filter(topic -> LinkedTopic.isSealed(topic.configs()))
+                .map(TopicInfo::id)
+                .collect(Collectors.toSet());
+        // During the write, and after its failure, the file has either the old or the new content.
+        storedSeals = storedSeals.stream().filter(seals::contains).collect(Collectors.toSet());
         try {
             disk.replacePrivate(file, content);
+            storedSeals = seals;
             failing = false;
         } catch (IOException e) {
             if (!failing) {

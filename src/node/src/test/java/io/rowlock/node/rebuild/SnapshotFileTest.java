@@ -15,6 +15,7 @@ import io.rowlock.broker.cluster.image.MetadataEntries;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.PartitionInfo;
 import io.rowlock.broker.cluster.image.TopicInfo;
+import io.rowlock.broker.cluster.link.LinkedTopic;
 import io.rowlock.broker.cluster.membership.LastSeenMetadataFile;
 import io.rowlock.broker.config.BrokerOverrides;
 import io.rowlock.log.check.LogFormats;
@@ -183,6 +184,17 @@ class SnapshotFileTest {
         change(Map.of(), TOPIC.partitions());
         scheduler.advance(LONGER_THAN_ANY_PAUSE);
         assertThat(stored().version()).isEqualTo(101);
+    }
+
+    @Test
+    void aSealCountsAsStoredOnlyOnceTheFileHasIt() {
+        change(Map.of(), TOPIC.partitions());
+        change(LinkedTopic.withSeal(Map.of(), true), TOPIC.partitions());
+        assertThat(writer.hasStoredSeal(ORDERS)).isFalse();
+        assertStoredAfterThePause();
+        assertThat(writer.hasStoredSeal(ORDERS)).isTrue();
+        change(Map.of(), TOPIC.partitions());
+        assertThat(writer.hasStoredSeal(ORDERS)).isFalse();
     }
 
     @Test

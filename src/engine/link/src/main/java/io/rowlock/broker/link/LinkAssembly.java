@@ -167,7 +167,7 @@ public final class LinkAssembly implements FeatureAssembly {
                 node.clock(),
                 node.scheduler(),
                 node.random(),
-                new LinkPorts(ports.networks(), ports.reports(), copiers, ports.keyring()));
+                new LinkPorts(ports.networks(), ports.reports(), copiers, ports.keyring(), ports.storedSeals()));
         LinkCoordinator coordinator = new LinkCoordinator(environment);
         LinkedPartitions partitions = new LinkedPartitions(environment);
         KeyExchange keys = new KeyExchange(environment);

@@ -11,6 +11,9 @@ import io.rowlock.systemtest.process.RowlockProcess;
 import io.rowlock.systemtest.process.ServerProcess;
 import io.rowlock.systemtest.process.TestServers;
 import io.rowlock.testkit.tier.LongTier;
+import io.rowlock.testkit.wait.Wait;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -60,5 +63,24 @@ class RebuildTest {
         // A producer id that was used before would make the node drop these batches as duplicates.
         Clients.fill(node, partitions, RECORDS);
         assertThat(Clients.readAll(node, partitions, Map.of())).hasSize(4 * RECORDS);
+    }
+
+    @Test
+    void aSealIsDoneOnlyOnceARebuildWouldKeepIt() throws IOException {
+        assumeTrue(Target.current() == Target.ROWLOCK);
+        node.start();
+        String topic = Clients.topic(node, "orders", 1, Map.of());
+        Path snapshot = node.dataDirectory().resolve("metadata-snapshot.json");
+        Path obstacle = Path.of(snapshot + ".tmp");
+        Wait.until(
+                "no snapshot can be written",
+                () -> obstacle.resolve("full").toFile().mkdirs());
+
+        CommandResult early = node.run("-b", node.bootstrap(), "link", "seal", topic, "--timeout", "5s");
+        assertThat(early.err()).as(early.toString()).contains("Cannot seal the topics in time", "metadata snapshot");
+
+        ServerProcess.deleteTree(obstacle);
+        node.run("-b", node.bootstrap(), "link", "seal", topic).expectSuccess();
+        assertThat(Files.readString(snapshot)).contains("rowlock.link.sealed");
     }
 }

@@ -149,7 +149,8 @@ record TopicMoves(LinkEnvironment node, LinkCoordinator coordinator, LinkDefinit
                             .thenApply(progress -> topics.stream()
                                     .filter(topic -> !progress.all(topic, report -> report.sealed() == sealed))
                                     .map(topic -> Findings.topic(topic.name())
-                                            + ": not all its leaders have applied the change")
+                                            + ": not all its leaders have applied the change"
+                                            + (sealed ? ", and stored it in their metadata snapshot" : ""))
                                     .limit(REASONS_MAX)
                                     .toList());
                 }))

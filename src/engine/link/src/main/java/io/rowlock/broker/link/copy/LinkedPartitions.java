@@ -262,6 +262,16 @@ public final class LinkedPartitions {
                         .setPartitions(all.stream().flatMap(Optional::stream).toList()));
     }
 
+    /**
+     * An operator seals a topic and promotes its copy. This cluster then loses its database before any snapshot has the seal, and the
+     * rebuild makes the topic writable in both clusters. A leader therefore reports a seal only once it has stored it.
+     */
+    private boolean awaitsSnapshot(UUID topicId) {
+        boolean isStored = environment.ports().storedSeals().test(topicId);
+        TopicInfo topic = environment.image().topic(topicId);
+        return !isStored && topic != null && LinkedTopic.isSealed(topic.configs());
+    }
+
     private LedPartition describe(Partition partition, LinkedLog.State state) {
         executor.assertOwned();
         PartitionView view = state.view();
@@ -272,7 +282,7 @@ public final class LinkedPartitions {
                 .setLogEnd(view.endOffset())
                 .setHighWatermark(view.highWatermark())
                 .setLastStableOffset(view.lastStableOffset())
-                .setSealed(state.sealed());
+                .setSealed(state.sealed() && !awaitsSnapshot(partition.key().topicId()));
         LinkedTopic link = partition.settings().link();
         LinkBoundary boundary = state.boundary();
         if (boundary != null) {

@@ -8,14 +8,21 @@ import io.rowlock.broker.link.source.SourceNetworks;
 import io.rowlock.net.peer.PeerNetwork;
 import io.rowlock.ports.Clock;
 import java.util.List;
+import java.util.UUID;
+import java.util.function.Predicate;
 
 /**
  * The adapters that links run on.
  *
  * @param copiers in addition to the engine's own
+ * @param storedSeals whether this node's metadata snapshot has a topic's seal. Always true for a broker that stores no snapshot
  */
 public record LinkPorts(
-        SourceNetworks networks, LinkReportStore reports, List<MetadataCopier> copiers, LinkKeyring keyring) {
+        SourceNetworks networks,
+        LinkReportStore reports,
+        List<MetadataCopier> copiers,
+        LinkKeyring keyring,
+        Predicate<UUID> storedSeals) {
 
     public LinkPorts {
         copiers = List.copyOf(copiers);
@@ -32,7 +39,8 @@ public record LinkPorts(
                 },
                 LinkReportStore.NONE,
                 List.of(),
-                LinkKeyring.none());
+                LinkKeyring.none(),
+                topic -> true);
     }
 
     public LinkKeys keys() {
