@@ -23,6 +23,7 @@ import io.rowlock.broker.cluster.store.NodeRegistration;
 import io.rowlock.broker.cluster.store.PartitionProgress;
 import io.rowlock.broker.cluster.store.RegistrationResult.Registered;
 import io.rowlock.broker.cluster.undo.DeletedName;
+import io.rowlock.broker.cluster.undo.SavedOffset;
 import io.rowlock.broker.cluster.undo.TopicStart;
 import io.rowlock.broker.config.broker.OffsetRetention;
 import io.rowlock.broker.coordinator.store.group.CommittedOffset;
@@ -38,6 +39,7 @@ import io.rowlock.protocol.acl.PatternType;
 import io.rowlock.protocol.acl.Permission;
 import io.rowlock.protocol.acl.ResourceType;
 import io.rowlock.store.coordinator.PostgresCoordinatorStore;
+import io.rowlock.store.jdbc.Sql;
 import io.rowlock.store.metadata.PostgresMetadataStore;
 import io.rowlock.store.metadata.PostgresResource;
 import io.rowlock.store.metadata.TestDatabase;
@@ -338,6 +340,85 @@ class ClusterPositionsTest extends ConsumeContract {
         Wait.result(metadata.deleteTopics(List.of(TOPIC)));
 
         assertThatThrownBy(() -> query("SELECT rowlock.drop_inbox('i')")).hasMessageContaining("deleted topic");
+    }
+
+    /** Stands in for the node that fills the inbox. */
+    private void fillInbox(int partition, long nextOffset, long... unprocessed) {
+        query("UPDATE rowlock.sink SET topic_id = '" + TOPIC + "'");
+        query("""
+                INSERT INTO rowlock.sink_position SELECT id, %1$s, 0, %2$s, %2$s FROM rowlock.sink
+                ON CONFLICT (sink_id, partition) DO UPDATE SET next_offset = %2$s""".formatted(partition, nextOffset));
+        for (long offset : unprocessed) {
+            query("""
+                    INSERT INTO rowlock.inbox_record (id, sink_id, due, record_offset, record_millis, partition, size)
+                    SELECT nextval('rowlock.outbox_id'), id, now(), %s, 0, %s, 0 FROM rowlock.sink""".formatted(offset, partition));
+        }
+    }
+
+    private List<SavedOffset> backUp() throws SQLException {
+        return Sql.inAutoCommit(dataSource, SavedOffsetRows::read);
+    }
+
+    private void restore(List<SavedOffset> offsets) throws SQLException {
+        try (Connection connection = connect()) {
+            SavedOffsetRows.write(new Sql(connection), offsets);
+        }
+    }
+
+    private void restoreCluster() throws Exception {
+        List<SavedOffset> offsets = backUp();
+        createCluster();
+        restore(offsets);
+    }
+
+    private String inboxOffsets() {
+        return query("SELECT next_offsets FROM rowlock.v_inboxes");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", ", start_offsets => '{2}'", ", from_group => 'g', start_offsets => '{2}'"})
+    void aRestoredInboxContinuesAtItsOldestUnprocessedRecords(String arguments) throws Exception {
+        String open = "SELECT rowlock.open_inbox('i', 't'" + arguments + ")";
+        commit(offset(KEY, 2, true));
+        query(open);
+        fillInbox(0, 50, 47, 41);
+        fillInbox(1, 30);
+
+        restoreCluster();
+        restoreCluster();
+        query(open);
+
+        assertThat(inboxOffsets()).isEqualTo("{\"0\": 41, \"1\": 30}");
+        assertThat(query("SELECT string_agg(group_id || ' ' || committed_offset, ',') FROM rowlock.group_offset"))
+                .isEqualTo(arguments.contains("from_group") ? "null" : "g 2");
+    }
+
+    /** The libraries would start a partition without an offset at its end. */
+    @Test
+    void aRestoredInboxSkipsNothingOfAReplayThatHasNotBegun() throws Exception {
+        commit(offset(KEY, 20, true));
+        query("SELECT rowlock.open_inbox('i', 't', from_group => 'g')");
+        fillInbox(0, 50);
+        Wait.result(metadata.reportProgress(List.of(new PartitionProgress(TOPIC, 0, 0, 7, 100, 0))));
+        query("SELECT rowlock.replay_inbox('i', start_time => now())");
+
+        restoreCluster();
+        query("SELECT rowlock.open_inbox('i', 't', from_group => 'g', start_offsets => '{100,100}')");
+
+        assertThat(inboxOffsets()).isEqualTo("{\"0\": 7, \"1\": 0}");
+    }
+
+    /** A restore of one topic leaves the inbox in place. */
+    @ParameterizedTest
+    @ValueSource(strings = {"NULL", "'g'"})
+    void anInboxThatStillExistsKeepsItsOffsetsToItself(String group) throws SQLException {
+        query("SELECT rowlock.open_inbox('i', 't', start_offsets => '{2}', from_group => " + group + ")");
+        fillInbox(0, 50);
+
+        restore(backUp());
+
+        assertThat(query("SELECT count(*) FROM rowlock.group_offset")).isEqualTo("0");
+        query("SELECT rowlock.drop_inbox('i')");
     }
 
     @Test

@@ -30,6 +30,7 @@ public final class TestDatabase {
                         + " rowlock.producer_transaction, rowlock.pending_offset, rowlock.abort_request, rowlock.entry,"
                         + " rowlock.share_partition, rowlock.link_report,"
                         + " rowlock.transaction_writer, rowlock.restored_producer, rowlock.restored_transaction",
+                "TRUNCATE rowlock.sink, rowlock.inbox_record, rowlock.position_fence CASCADE",
                 "DELETE FROM rowlock.coordinator_slot WHERE slot > 63",
                 "INSERT INTO rowlock.coordinator_slot (slot) SELECT generate_series(0, 63) ON CONFLICT DO NOTHING",
                 "UPDATE rowlock.coordinator_slot SET node_id = NULL, broker_epoch = NULL",

@@ -76,6 +76,22 @@ BEGIN
 END
 $$;
 
+-- A backup stores the offsets of an inbox without a from_group as positions of the group "inbox <name>". This moves them to the new inbox.
+CREATE OR REPLACE FUNCTION rowlock.inbox_resume(box rowlock.inbox) RETURNS void
+LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp AS $$
+DECLARE
+    wanted_id uuid := (SELECT topic_id FROM rowlock.topic WHERE name = box.topic);
+BEGIN
+    INSERT INTO rowlock.sink_position
+    SELECT box.sink_id, partition_index, -1, committed_offset, -1 FROM rowlock.current_position
+    WHERE group_id = 'inbox ' || box.name AND topic_id = wanted_id AND committed_offset >= 0;
+    IF FOUND THEN
+        DELETE FROM rowlock.consumer_position WHERE group_id = 'inbox ' || box.name AND topic_id = wanted_id;
+        UPDATE rowlock.sink SET topic_id = wanted_id WHERE id = box.sink_id;
+    END IF;
+END
+$$;
+
 -- Undoes inbox_take_over. The group's ordinary offsets are outdated, so it would repeat records without these positions.
 CREATE OR REPLACE FUNCTION rowlock.inbox_hand_back(box rowlock.inbox) RETURNS void
 LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp SET lock_timeout = '1s' AS $$
@@ -132,6 +148,8 @@ BEGIN
                 RAISE EXCEPTION 'Group "%" has no position in topic "%" in this database', from_group, topic USING ERRCODE = 'undefined_object',
                     HINT = 'Check both names. Or pass start_offsets: the group''s committed offsets, or ''{}'' for the beginning.';
             END IF;
+        ELSIF to_regclass('rowlock.cluster') IS NOT NULL THEN
+            PERFORM rowlock.inbox_resume(box);
         END IF;
         INSERT INTO rowlock.sink_position
         SELECT box.sink_id, n - 1, -1, o, -1 FROM unnest(start_offsets) WITH ORDINALITY AS s (o, n) WHERE o IS NOT NULL ON CONFLICT DO NOTHING;

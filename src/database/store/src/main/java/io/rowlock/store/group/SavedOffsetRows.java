@@ -12,25 +12,53 @@ import java.util.UUID;
 /** The SQL that reads the offsets of all groups for a backup, and writes them in a restore. */
 public final class SavedOffsetRows {
 
-    /** One statement has one snapshot, and takes no row lock. */
+    /**
+     * One statement has one snapshot, and takes no row lock.
+     *
+     * <p>A backup has no inboxes, so the oldest unprocessed offsets of each replace those of its group. Every partition gets one, because
+     * the libraries would start the others at their end. {@code inbox_resume} describes the group of an inbox without a {@code from_group}.
+     */
     private static final String READ = """
+            WITH inbox_offset AS MATERIALIZED (
+                SELECT coalesce(i.from_group, s.target_topic) AS group_id, t.topic_id, t.partition_index,
+                    least(r.oldest, coalesce(p.next_offset, progress.log_start_offset, 0)) AS next_offset
+                FROM rowlock.inbox AS i
+                JOIN rowlock.sink AS s ON s.id = i.sink_id
+                JOIN rowlock.topic_partition AS t
+                    ON t.topic_id = coalesce(s.topic_id, (SELECT topic_id FROM rowlock.topic WHERE name = i.topic))
+                LEFT JOIN rowlock.partition_progress AS progress ON (progress.topic_id, progress.partition_index) = (t.topic_id, t.partition_index)
+                LEFT JOIN rowlock.sink_position AS p ON (p.sink_id, p.partition) = (s.id, t.partition_index)
+                LEFT JOIN (SELECT sink_id, partition, min(record_offset) AS oldest FROM rowlock.inbox_record GROUP BY sink_id, partition) AS r
+                    ON (r.sink_id, r.partition) = (s.id, t.partition_index)
+            )
             SELECT * FROM (
                 SELECT CASE WHEN p.group_id IS NULL THEN 'COMMITTED' ELSE 'POSITION' END AS kind,
                     group_id, topic_id, partition_index, o.committed_offset, o.metadata
                 FROM rowlock.group_offset AS o
                 LEFT JOIN rowlock.current_position AS p USING (group_id, topic_id, partition_index)
+                WHERE NOT EXISTS (SELECT FROM inbox_offset AS i WHERE (i.group_id, i.topic_id) = (o.group_id, o.topic_id))
+                UNION ALL
+                SELECT 'POSITION', group_id, topic_id, partition_index, min(next_offset), ''
+                FROM inbox_offset GROUP BY group_id, topic_id, partition_index
                 UNION ALL
                 SELECT 'SHARE', group_id, topic_id, partition_index, start_offset, '' FROM rowlock.share_partition
             ) AS saved
             ORDER BY group_id COLLATE "C", topic_id, partition_index, kind
             """;
 
-    /** A classic group without members becomes a consumer group or a streams group when its first member joins. */
+    /**
+     * A classic group without members becomes a consumer group or a streams group when its first member joins.
+     *
+     * <p>An inbox outlasts the restore of a topic. Positions would let its fenced group consume again, and would make {@code drop_inbox} fail.
+     */
     private static final String WRITE = """
             WITH given AS MATERIALIZED (
                 SELECT *
                 FROM unnest(?::text[], ?::smallint[], ?::text[], ?::uuid[], ?::integer[], ?::bigint[], ?::text[])
                     AS g (kind, slot, group_id, topic_id, partition_index, next_offset, metadata)
+                WHERE kind <> 'POSITION' OR NOT EXISTS (
+                    SELECT FROM rowlock.inbox AS i JOIN rowlock.sink AS s ON s.id = i.sink_id LEFT JOIN rowlock.topic AS t ON t.name = i.topic
+                    WHERE g.group_id = coalesce(i.from_group, s.target_topic) AND (i.from_group IS NULL OR t.topic_id = g.topic_id))
             ), groups AS MATERIALIZED (
                 SELECT group_id, slot, bool_and(kind = 'SHARE') AS shares FROM given GROUP BY group_id, slot
             ), classic_groups AS (
