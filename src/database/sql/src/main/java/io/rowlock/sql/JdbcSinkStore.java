@@ -50,6 +50,14 @@ final class JdbcSinkStore implements SinkStore {
                     FROM rowlock.sink_parked WHERE sink_id = ? AND retry_at <= now() ORDER BY retry_at, id LIMIT ?) AS due) AS counted
             WHERE bytes_before < 4 << 20 AND bytes < 56 << 20 ORDER BY partition, record_offset""";
 
+    /** It skips a sink that an application has locked. The node reports again after its next load. */
+    private static final String REPORT_ENDS = """
+            UPDATE rowlock.sink_position AS p SET end_offset = e.end_offset
+            FROM unnest(?::integer[], ?::bigint[]) AS e (partition, end_offset)
+            WHERE p.partition = e.partition AND p.end_offset < e.end_offset
+                AND p.sink_id = (SELECT id FROM rowlock.sink WHERE id = ? AND token = ? FOR NO KEY UPDATE SKIP LOCKED)
+            RETURNING true""";
+
     private final Connections connections;
     private final @Nullable Principal principal;
 
@@ -159,6 +167,16 @@ final class JdbcSinkStore implements SinkStore {
         return connections
                 .call(connection -> connections.query(
                         connection, "SELECT rowlock.sink_report(?, nullif(?, ''))", row -> true, sink.id(), text))
+                .thenAccept(rows -> {});
+    }
+
+    @Override
+    public CompletionStage<Void> reportEnds(Sink sink, Map<Integer, Long> ends) {
+        int[] partitions = ends.keySet().stream().mapToInt(Integer::intValue).toArray();
+        long[] offsets = ends.values().stream().mapToLong(Long::longValue).toArray();
+        return connections
+                .call(connection -> connections.query(
+                        connection, REPORT_ENDS, row -> true, partitions, offsets, sink.id(), sink.token()))
                 .thenAccept(rows -> {});
     }
 

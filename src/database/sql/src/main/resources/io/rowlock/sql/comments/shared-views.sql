@@ -88,7 +88,7 @@ COMMENT ON COLUMN rowlock.v_sinks.mode IS '`latest` or `all` for a table, `inbox
 COMMENT ON COLUMN rowlock.v_sinks.target IS 'The table, `inbox <name>`, or the topic to which scheduled records are delivered.';
 COMMENT ON COLUMN rowlock.v_sinks.role_name IS 'The `session_user` that created it.';
 COMMENT ON COLUMN rowlock.v_sinks.problem IS 'Why the nodes cannot continue, or null.';
-COMMENT ON COLUMN rowlock.v_sinks.lag IS 'The offsets that remained to be read at the last write. It does not grow during a problem.';
+COMMENT ON COLUMN rowlock.v_sinks.lag IS 'The offsets that remained to be stored when a node last read the topic, or null.';
 COMMENT ON COLUMN rowlock.v_sinks.parked_records IS 'Its number of rows in `v_sink_parked`.';
 
 COMMENT ON VIEW rowlock.v_sink_parked IS

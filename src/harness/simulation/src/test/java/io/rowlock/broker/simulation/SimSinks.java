@@ -178,7 +178,27 @@ public final class SimSinks {
                     return CompletableFuture.completedFuture(null);
                 });
             }
+
+            @Override
+            public CompletionStage<Void> reportEnds(Sink sink, Map<Integer, Long> ends) {
+                return connection.call(() -> {
+                    raiseEnds(sink, ends);
+                    return CompletableFuture.completedFuture(null);
+                });
+            }
         };
+    }
+
+    private void raiseEnds(Sink expected, Map<Integer, Long> ends) {
+        Entry entry = entries.get((int) expected.id());
+        Sink stored = entry.sink;
+        if (stored.token() == expected.token() && stored.topicId() != null) {
+            Map<Integer, Sink.Position> positions = new TreeMap<>(stored.positions());
+            ends.forEach((partition, end) -> positions.computeIfPresent(
+                    partition,
+                    (any, at) -> new Sink.Position(at.nextOffset(), at.leaderEpoch(), Math.max(at.endOffset(), end))));
+            entry.sink = stored.at(stored.token(), stored.topicId(), positions);
+        }
     }
 
     private OptionalInt apply(Sink expected, long nextToken, SinkChanges changes) {

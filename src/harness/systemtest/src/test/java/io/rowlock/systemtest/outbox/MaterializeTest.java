@@ -251,6 +251,26 @@ class MaterializeTest {
     }
 
     @Test
+    void theLagOfAWaitingTableGrows() throws SQLException {
+        String lag = "SELECT lag FROM rowlock.v_sinks WHERE topic = 'waiting'";
+        broker.createTopic("waiting", 1);
+        send("waiting", "a=1");
+        own("SELECT rowlock.materialize('waiting', 'waiting')");
+        awaitRows("waiting", "a=1");
+        try (Connection holder = shop.owner().connect();
+                Statement statement = holder.createStatement()) {
+            statement.execute("BEGIN; LOCK waiting IN EXCLUSIVE MODE");
+            send("waiting", "b=2");
+            awaitProblem("waiting", "lock timeout");
+            send("waiting", "c=3", "d=4");
+
+            shop.await(lag, "3");
+        }
+        awaitRows("waiting", "a=1", "b=2", "c=3", "d=4");
+        shop.await(lag, "0");
+    }
+
+    @Test
     void aTableKeepsItsRowsIfItsTopicIsRecreated() {
         broker.createTopic("again", 1);
         send("again", "old=1");

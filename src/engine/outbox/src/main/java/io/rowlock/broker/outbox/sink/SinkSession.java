@@ -18,8 +18,10 @@ import io.rowlock.protocol.ApiKey;
 import io.rowlock.protocol.acl.AclOperation;
 import io.rowlock.protocol.acl.ResourceType;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -75,6 +77,9 @@ final class SinkSession {
 
     /** Whether the last turn found nothing. A busy sink polls often enough without wake-ups. */
     private boolean isIdle = true;
+
+    /** The last stable offsets that this turn has read, by partition index. Empty unless the positions refer to that topic. */
+    private final Map<Integer, Long> ends = new TreeMap<>();
 
     private boolean mayHaveRetries;
     private long confirmedNanos;
@@ -157,11 +162,12 @@ final class SinkSession {
         return problem != null || sink.target().problem() != null;
     }
 
-    /** Completes on the thread. Fails only if the sink's problem cannot be stored. */
+    /** Completes on the thread. Fails only if the sink's problem or lag cannot be stored. */
     CompletionStage<Turn> turn() {
         if (awaitsReload) {
             return CompletableFuture.completedFuture(Turn.IDLE);
         }
+        ends.clear();
         return Stages.call(this::locate)
                 .thenComposeAsync(this::copy, thread)
                 .handleAsync(
@@ -180,7 +186,26 @@ final class SinkSession {
                                             storedProblem = problem;
                                             return turn;
                                         },
-                                        thread));
+                                        thread))
+                .thenCompose(this::reportLag);
+    }
+
+    /** Stores the ends that a failed turn has not written. */
+    private CompletionStage<Turn> reportLag(Turn turn) {
+        if (problem == null || !awaitsReload) {
+            return CompletableFuture.completedFuture(turn);
+        }
+        Map<Integer, Long> grown = new TreeMap<>();
+        ends.forEach((partition, end) -> {
+            Sink.Position stored = sink.positions().get(partition);
+            // A negative end marks an inbox that no node has filled yet.
+            if (stored != null && stored.endOffset() >= 0 && stored.endOffset() < end) {
+                grown.put(partition, end);
+            }
+        });
+        return grown.isEmpty()
+                ? CompletableFuture.completedFuture(turn)
+                : store.reportEnds(sink, grown).thenApplyAsync(reported -> turn, thread);
     }
 
     private void setProblem(@Nullable String text) {
@@ -247,14 +272,19 @@ final class SinkSession {
         long began = reader.oldestRequestNanos();
         return reader.read(topic, newPlan(topic).start(), isIdle)
                 .thenComposeAsync(
-                        results -> plan(
-                                topic,
-                                (plan, mapper) -> results.forEach((partition, result) -> {
-                                    plan.add(partition, result, mapper);
-                                    progress.onRead(partition, result.lastStableOffset(), began);
-                                    settlement.onRead(
-                                            partition, result.lastStableOffset() + result.unstableOffsets(), began);
-                                })),
+                        results -> {
+                            if (topic.id().equals(sink.topicId())) {
+                                results.forEach((partition, result) -> ends.put(partition, result.lastStableOffset()));
+                            }
+                            return plan(
+                                    topic,
+                                    (plan, mapper) -> results.forEach((partition, result) -> {
+                                        plan.add(partition, result, mapper);
+                                        progress.onRead(partition, result.lastStableOffset(), began);
+                                        settlement.onRead(
+                                                partition, result.lastStableOffset() + result.unstableOffsets(), began);
+                                    }));
+                        },
                         thread)
                 .thenComposeAsync(plan -> write(topic, plan).thenApply(turn -> noteProgress(topic, plan, turn)), thread)
                 .thenCompose(turn -> mayHaveRetries && !awaitsReload

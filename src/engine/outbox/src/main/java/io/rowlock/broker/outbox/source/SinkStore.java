@@ -27,6 +27,13 @@ public interface SinkStore {
     /** Stores the problem that operators see, or removes it. */
     CompletionStage<Void> report(Sink sink, @Nullable String problem);
 
+    /**
+     * Raises the end offsets of existing positions, so that the lag grows while writes fail. Changes nothing if the stored token differs.
+     *
+     * @param ends by partition index
+     */
+    CompletionStage<Void> reportEnds(Sink sink, Map<Integer, Long> ends);
+
     /** Closes the connection that the store keeps between calls, if it has one. The next call opens another. */
     default void disconnect() {}
 

@@ -100,6 +100,18 @@ public interface SinkStoreContract extends DatabaseFixture {
     }
 
     @Test
+    default void aReportRaisesOnlyTheEndsOfCurrentPositions() {
+        SinkStore store = table();
+        Sink fenced = load(store);
+        write(store, at(TOPIC_ID, Map.of(0, AT_FIVE, 1, AT_FIVE)));
+
+        await(store.reportEnds(fenced, Map.of(0, 99L)));
+        await(store.reportEnds(load(store), Map.of(0, 25L, 1, 7L, 2, 25L)));
+
+        assertThat(load(store).positions()).isEqualTo(Map.of(0, new Sink.Position(5, 2, 25), 1, AT_FIVE));
+    }
+
+    @Test
     default void positionsAndSinksAreTheConsumersOfATopic() {
         addSink("copied", Sink.Mode.ALL);
         setPosition("read", 9);
