@@ -69,6 +69,19 @@ class InboxElectionsTest {
         assertThat(cluster.queryText(NOTICES)).singleElement().asString().matches(LOSS + "1 on.*");
     }
 
+    /** A start offset has no leader epoch, like a position in a promoted or restored topic. */
+    @Test
+    void aPositionWithoutAnEpochSkipsNoNewRecord() {
+        String topic = startWithALaggingReplica();
+        replace(1, 2);
+        send(topic, "new 1");
+        send(topic, "new 2");
+
+        cluster.query("SELECT 1 FROM rowlock.open_inbox('orders', '" + topic + "', start_offsets => '{2}')");
+
+        await(VALUES, "new 1", "new 2");
+    }
+
     @Test
     void aSkippedRecordAndTheNextTruncationAreReported() {
         String topic = startWithALaggingReplica();
