@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
  */
 public final class InstallScript {
     /** Grows with each change of the script, so that an earlier release never replaces later functions. */
-    public static final int REVISION = 7;
+    public static final int REVISION = 8;
 
     private static final String PREREQUISITES = "functions/prerequisites";
     private static final String SHARED_COMMENTS = "comments/shared-views";

@@ -6,8 +6,8 @@ DECLARE
     callers_path text := pg_catalog.current_setting('search_path');
     -- These check their caller themselves, or run with the caller's rights.
     for_all name[] := '{
-        check_topic_name, close_inbox, consume_or_raise, dematerialize, discard_inbox_record, drop_inbox, grant_inbox, inbox_release, inbox_reserve,
-        inbox_reserve_many, inbox_take_many, inbox_take_reserved, materialize, materialize_as_owner,
+        check_topic_name, close_inbox, consume_or_raise, dematerialize, discard_inbox_record, drop_inbox, grant_inbox, inbox_problem, inbox_release,
+        inbox_reserve, inbox_reserve_many, inbox_take_many, inbox_take_reserved, materialize, materialize_as_owner,
         publication_add, publication_backlog, publication_bind, publication_change, publication_check, publication_check_isolation, publication_check_key,
         publication_close, publication_columns, publication_continue, publication_copy, publication_is_loop, publication_is_own,
         publication_key_has_changed, publication_list, publication_lock, publication_missing_keys,

@@ -10,6 +10,7 @@ import io.rowlock.quarkus.test.RowlockCompanion;
 import io.rowlock.sqlapp.Fragile.Amount;
 import io.rowlock.testkit.tier.SafetyTier;
 import io.rowlock.testkit.wait.Wait;
+import io.smallrye.reactive.messaging.health.HealthReport;
 import jakarta.enterprise.inject.Any;
 import jakarta.inject.Inject;
 import java.sql.Connection;
@@ -101,6 +102,31 @@ class CompanionTest {
                 .hasMessageContainingAll("Channel fragile-plain has stopped at offset", "-3 is negative")
                 .hasCause(failure);
         assertThat(fragile.calls).containsExactly(-3);
+    }
+
+    @Test
+    void theHealthDataOfAnInboxNamesAFailingRecordUntilItIsGone() throws SQLException {
+        rowlock.send("fragile-inbox", "key", new Amount(-5));
+        rowlock.awaitFailure("fragile-inbox");
+
+        // Saves the wait for the delays.
+        Wait.await("the sixth attempt").untilAsserted(() -> {
+            run(
+                    "UPDATE rowlock.inbox_record SET due = now() WHERE attempts < 6 AND NOT is_reserved AND last_error LIKE '%-5 is%'");
+            assertThat(inboxHealth().getMessage())
+                    .contains("fragile-inbox-0 at offset", "failed attempts", "-5 is negative");
+        });
+        assertThat(inboxHealth().isOk()).isTrue();
+
+        reset();
+        Wait.until("the problem has ended", () -> inboxHealth().getMessage() == null);
+    }
+
+    private HealthReport.ChannelInfo inboxHealth() {
+        return connector.getReadiness().getChannels().stream()
+                .filter(each -> each.getChannel().equals("fragile-inbox"))
+                .findAny()
+                .orElseThrow();
     }
 
     @Test

@@ -3,12 +3,14 @@ package io.rowlock.positions;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Notices that no node serves an application's database, so that nobody relays its outbox or fills its inboxes. Thread-safe.
+ * Notices that no node serves an application's database, so that nobody relays its outbox or fills its inboxes. For an inbox, it
+ * also reads the problem that the database reports, such as a held key. Thread-safe.
  *
  * <p>The node that serves a database renews its lease every 2 s. An application's role may not read the lease, so this watches
  * PostgreSQL's count of the writes to its table. Every role can read that count, with the SQL of every release.
@@ -35,10 +37,18 @@ public final class RelayWatch {
             FROM pg_catalog.pg_class AS c JOIN pg_catalog.pg_namespace AS n ON n.oid = c.relnamespace
             WHERE n.nspname = 'rowlock' AND c.relname = 'outbox_relay'""";
 
+    /** The database gets this function when it is attached again after an upgrade from release 1.2.0. */
+    private static final String HAS_INBOX_PROBLEM = """
+            SELECT EXISTS (SELECT FROM pg_catalog.pg_proc AS p JOIN pg_catalog.pg_namespace AS n ON n.oid = p.pronamespace
+                WHERE n.nspname = 'rowlock' AND p.proname = 'inbox_problem')""";
+
     private static final long NOT_INSTALLED = -1;
 
     private final String effect;
+    private final @Nullable Inbox inbox;
     private final LongSupplier nanos;
+
+    private volatile @Nullable String inboxProblem;
 
     // Guarded by this.
     private @Nullable Long writes;
@@ -46,8 +56,9 @@ public final class RelayWatch {
     private long changedNanos;
     private long warnedNanos;
 
-    private RelayWatch(String effect, LongSupplier nanos) {
+    private RelayWatch(String effect, @Nullable Inbox inbox, LongSupplier nanos) {
         this.effect = effect;
+        this.inbox = inbox;
         this.nanos = nanos;
     }
 
@@ -56,20 +67,33 @@ public final class RelayWatch {
      * @param nanos a monotonic clock
      */
     public static RelayWatch ofOutbox(String user, LongSupplier nanos) {
-        return new RelayWatch("No node relays the outbox of " + user + ", so its records wait in the database", nanos);
+        return new RelayWatch(
+                "No node relays the outbox of " + user + ", so its records wait in the database", null, nanos);
     }
 
     /** @param nanos a monotonic clock */
     public static RelayWatch ofInbox(Inbox inbox, LongSupplier nanos) {
-        return new RelayWatch("No node fills inbox " + inbox.name() + ", so its records wait in the topic", nanos);
+        return new RelayWatch(
+                "No node fills inbox " + inbox.name() + ", so its records wait in the topic", inbox, nanos);
     }
 
     /**
      * Logs a warning, and returns false, if no node serves the database. Run it every {@link #INTERVAL}, in a transaction of its own.
-     * A failed check changes nothing.
+     * A failed query changes nothing.
      */
     public CompletionStage<Boolean> check(SqlSession session) {
-        return session.query(WRITES).thenApply(this::update);
+        CompletionStage<Boolean> served = session.query(WRITES).thenApply(this::update);
+        return inbox == null
+                ? served
+                : served.thenCompose(isServed -> readProblem(session, inbox).thenApply(none -> isServed));
+    }
+
+    private CompletionStage<Void> readProblem(SqlSession session, Inbox watched) {
+        return session.test(HAS_INBOX_PROBLEM)
+                .thenCompose(isInstalled -> isInstalled
+                        ? session.query("SELECT rowlock.inbox_problem(?)", watched.name())
+                                .thenAccept(rows -> inboxProblem = (String) rows.get(0)[0])
+                        : CompletableFuture.completedFuture(null));
     }
 
     private synchronized boolean update(List<Object[]> rows) {
@@ -98,7 +122,7 @@ public final class RelayWatch {
     /** Returns the text for health data, or null. A restart would not help, so it must fail no health check. */
     public synchronized @Nullable String problem() {
         if (!isUnserved()) {
-            return null;
+            return inboxProblem;
         }
         return effect
                 + (Long.valueOf(NOT_INSTALLED).equals(writes)

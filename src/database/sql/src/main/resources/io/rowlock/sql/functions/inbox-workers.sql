@@ -176,6 +176,29 @@ BEGIN
 END
 $$;
 
+-- The text for a worker's health data, or null: why the nodes do not fill the inbox, or else a record that is held or has failed six times.
+-- It names no key, because health data needs no login. Each worker polls it, so it skips the records that are due.
+CREATE OR REPLACE FUNCTION rowlock.inbox_problem(wanted text) RETURNS text
+LANGUAGE plpgsql STABLE SECURITY DEFINER SET search_path = pg_catalog, pg_temp SET enable_seqscan = off SET enable_bitmapscan = off SET jit = off AS $$
+DECLARE
+    box rowlock.inbox;
+BEGIN
+    IF NOT EXISTS (SELECT FROM rowlock.inbox WHERE name = wanted) THEN
+        RETURN NULL;
+    END IF;
+    box := rowlock.inbox_find(wanted, false);
+    RETURN coalesce(
+        -- As in inbox_reserve, a new inbox may wait for a node and for its topic.
+        (SELECT format('No node fills inbox %s: %s', wanted, s.problem) FROM rowlock.sink AS s
+        WHERE s.id = box.sink_id AND s.active AND s.problem IS NOT NULL AND (
+            box.created_at < now() - interval '30 s' AND s.problem NOT LIKE '%does not exist'
+            OR s.problem <> 'No node has read the topic yet' AND EXISTS (SELECT FROM rowlock.sink_position WHERE sink_id = s.id AND end_offset >= 0))),
+        (SELECT format('Inbox %s %s %s-%s at offset %s after %s failed attempts: %s', wanted,
+            CASE WHEN due = 'infinity' THEN 'holds the key of' ELSE 'retries' END, box.topic, partition, record_offset, attempts, left(last_error, 500))
+        FROM rowlock.inbox_record WHERE sink_id = box.sink_id AND due > now() AND (due = 'infinity' OR attempts >= 6) ORDER BY due DESC LIMIT 1));
+END
+$$;
+
 -- Like inbox_reserve, followed by further small records that no worker has reserved before. The worker may never reach those, so their
 -- expiry counts no attempt. If one of them has caused a crash, it comes first in a later call.
 CREATE OR REPLACE FUNCTION rowlock.inbox_reserve_many(name text, records_max integer) RETURNS SETOF rowlock.inbox_record

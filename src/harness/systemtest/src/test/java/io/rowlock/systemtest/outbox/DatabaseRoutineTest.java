@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rowlock.broker.outbox.source.OutboxSource;
+import io.rowlock.positions.Inbox;
 import io.rowlock.positions.JdbcSession;
 import io.rowlock.positions.RelayWatch;
 import io.rowlock.sql.ExposedFunctions;
 import io.rowlock.sql.InstallScript;
 import io.rowlock.sql.JdbcOutboxSource;
 import io.rowlock.sql.SourceSettings;
+import io.rowlock.systemtest.Clients;
 import io.rowlock.systemtest.OutboxDatabase;
 import io.rowlock.systemtest.process.PostgresAccess;
 import io.rowlock.testkit.project.Release;
@@ -20,7 +22,9 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.clients.admin.Admin;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -40,7 +44,7 @@ class DatabaseRoutineTest extends InboxFixture {
     void aChangedScriptHasANewRevisionAndKeepsLaterFunctions() {
         assertThat(InstallScript.REVISION + ": " + (InstallScript.text() + InstallScript.forCluster()).hashCode())
                 .as("Raise InstallScript.REVISION, and then update this text")
-                .isEqualTo("7: 304526880");
+                .isEqualTo("8: 96344893");
         assertThatThrownBy(() -> shop.own(
                         "CREATE OR REPLACE FUNCTION rowlock.sql_revision() RETURNS integer LANGUAGE sql AS 'SELECT 999';"
                                 + InstallScript.text()))
@@ -62,6 +66,35 @@ class DatabaseRoutineTest extends InboxFixture {
             Wait.until("the problem ends", () -> JdbcSession.run(connection, watch::check));
             assertThat(watch.problem()).isNull();
             assertThat(watch.seconds()).isZero();
+        }
+    }
+
+    @Test
+    void aWorkerNoticesAHeldKeyAndAnInboxThatTheNodesNoLongerFill() throws SQLException {
+        Inbox inbox = new Inbox("watchers", "watched", 1, 0, null);
+        RelayWatch watch = RelayWatch.ofInbox(inbox, System::nanoTime);
+        createTopic("watched", 1);
+        try (Connection connection = shop.application().connect()) {
+            Callable<String> problem = () -> {
+                JdbcSession.run(connection, watch::check);
+                return String.valueOf(watch.problem());
+            };
+            Wait.await("no inbox").until(problem, "null"::equals);
+            shop.run("SELECT rowlock.open_inbox('watchers/watched', 'watched', 1)");
+            send("watched", 0, 1, "private=1");
+            awaitInbox(inbox.name(), "records", "1");
+            shop.run("SELECT rowlock.retry(id, error => 'no account') FROM rowlock.inbox_reserve('watchers/watched')");
+
+            assertThat(Wait.await("the held key").until(problem, text -> text.contains("holds the key of watched-0")))
+                    .contains("no account")
+                    .doesNotContain("private");
+
+            try (Admin admin = Clients.admin(broker::bootstrapServers)) {
+                Clients.done(admin.deleteTopics(List.of("watched")).all());
+            }
+            Wait.await("the node's problem").until(problem, text -> text.contains("Topic watched does not exist"));
+        } finally {
+            shop.run("SELECT rowlock.drop_inbox('watchers/watched')");
         }
     }
 

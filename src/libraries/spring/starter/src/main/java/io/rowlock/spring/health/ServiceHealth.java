@@ -22,7 +22,7 @@ import org.springframework.jdbc.datasource.SmartDataSource;
 import org.springframework.kafka.event.ConsumerStoppedEvent;
 import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
 
-/** Notices an outbox or an inbox that no node serves, and a consumer that an {@link Error} has stopped. Thread-safe. */
+/** Notices an outbox or an inbox that no node serves, a failing inbox, and a consumer that an {@link Error} has stopped. Thread-safe. */
 public final class ServiceHealth implements ApplicationListener<ConsumerStoppedEvent>, AutoCloseable {
 
     private static final Log LOG = LogFactory.getLog(ServiceHealth.class);
