@@ -393,6 +393,18 @@ class ClusterPositionsTest extends ConsumeContract {
                 .isEqualTo(arguments.contains("from_group") ? "null" : "g 2");
     }
 
+    @Test
+    void aRestoredInboxContinuesAlthoughItIsOpenedWithoutItsGroup() throws Exception {
+        query("SELECT rowlock.open_inbox('i', 't', from_group => 'g', start_offsets => '{2}')");
+        fillInbox(0, 50, 41);
+        fillInbox(1, 30);
+
+        restoreCluster();
+        query("SELECT rowlock.open_inbox('i', 't')");
+
+        assertThat(inboxOffsets()).isEqualTo("{\"0\": 41, \"1\": 30}");
+    }
+
     /** The libraries would start a partition without an offset at its end. */
     @Test
     void aRestoredInboxSkipsNothingOfAReplayThatHasNotBegun() throws Exception {

@@ -59,7 +59,7 @@ BEGIN
         SELECT box.sink_id, partition_index, CASE WHEN p.leader_epoch IS NULL THEN -1 ELSE o.leader_epoch END, o.committed_offset, -1
         FROM rowlock.group_offset AS o LEFT JOIN rowlock.current_position AS p USING (group_id, topic_id, partition_index)
         WHERE group_id = box.from_group AND topic_id = topic_ids[1] AND o.committed_offset >= 0;
-        DELETE FROM rowlock.consumer_position WHERE group_id = box.from_group AND topic_id = topic_ids[1];
+        DELETE FROM rowlock.consumer_position WHERE group_id IN (box.from_group, 'inbox ' || box.name) AND topic_id = topic_ids[1];
     ELSE
         PERFORM FROM rowlock.consumer_position WHERE group_id = box.from_group AND topic = box.topic ORDER BY partition_index FOR NO KEY UPDATE;
         WITH taken AS (DELETE FROM rowlock.consumer_position WHERE group_id = box.from_group AND topic = box.topic RETURNING *),
@@ -76,7 +76,8 @@ BEGIN
 END
 $$;
 
--- A backup stores the offsets of an inbox without a from_group as positions of the group "inbox <name>". This moves them to the new inbox.
+-- A backup stores the offsets of an inbox as positions of the group "inbox <name>" too, because a later open_inbox may omit the from_group.
+-- This moves them to the new inbox.
 CREATE OR REPLACE FUNCTION rowlock.inbox_resume(box rowlock.inbox) RETURNS void
 LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp AS $$
 DECLARE

@@ -16,14 +16,15 @@ public final class SavedOffsetRows {
      * One statement has one snapshot, and takes no row lock.
      *
      * <p>A backup has no inboxes, so the oldest unprocessed offsets of each replace those of its group. Every partition gets one, because
-     * the libraries would start the others at their end. {@code inbox_resume} describes the group of an inbox without a {@code from_group}.
+     * the libraries would start the others at their end. {@code inbox_resume} describes the second group that gets them.
      */
     private static final String READ = """
             WITH inbox_offset AS MATERIALIZED (
-                SELECT coalesce(i.from_group, s.target_topic) AS group_id, t.topic_id, t.partition_index,
+                SELECT g.group_id, t.topic_id, t.partition_index,
                     least(r.oldest, coalesce(p.next_offset, progress.log_start_offset, 0)) AS next_offset
                 FROM rowlock.inbox AS i
                 JOIN rowlock.sink AS s ON s.id = i.sink_id
+                JOIN LATERAL (VALUES (i.from_group), (s.target_topic)) AS g (group_id) ON g.group_id IS NOT NULL
                 JOIN rowlock.topic_partition AS t
                     ON t.topic_id = coalesce(s.topic_id, (SELECT topic_id FROM rowlock.topic WHERE name = i.topic))
                 LEFT JOIN rowlock.partition_progress AS progress ON (progress.topic_id, progress.partition_index) = (t.topic_id, t.partition_index)
@@ -58,7 +59,7 @@ public final class SavedOffsetRows {
                     AS g (kind, slot, group_id, topic_id, partition_index, next_offset, metadata)
                 WHERE kind <> 'POSITION' OR NOT EXISTS (
                     SELECT FROM rowlock.inbox AS i JOIN rowlock.sink AS s ON s.id = i.sink_id LEFT JOIN rowlock.topic AS t ON t.name = i.topic
-                    WHERE g.group_id = coalesce(i.from_group, s.target_topic) AND (i.from_group IS NULL OR t.topic_id = g.topic_id))
+                    WHERE g.group_id = s.target_topic OR (g.group_id = i.from_group AND t.topic_id = g.topic_id))
             ), groups AS MATERIALIZED (
                 SELECT group_id, slot, bool_and(kind = 'SHARE') AS shares FROM given GROUP BY group_id, slot
             ), classic_groups AS (
