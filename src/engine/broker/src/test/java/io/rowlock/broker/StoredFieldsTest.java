@@ -421,15 +421,15 @@ class StoredFieldsTest {
 
     @Test
     void restoredTopic() {
-        Divergence divergence = new Divergence("orders", A, 5, List.of(6L, 7L), List.of(8, 9), true);
+        Divergence divergence = new Divergence("orders", A, 5, List.of(6L, 7L), List.of(8, 9));
         Divergence.storeRestored(entries, Map.of(A, divergence));
 
         List<String> key = fields(constant(Divergence.class, "KEY"), "topicId=" + A, "restoredAt=5");
-        List<String> value = fields(
-                constant(Divergence.class, "VALUE"), key, "ends=6,7", "firstEpochs=8,9", "topic=orders", "hasGap=true");
+        List<String> value =
+                fields(constant(Divergence.class, "VALUE"), key, "ends=6,7", "firstEpochs=8,9", "topic=orders");
         assertExtensible(Divergence.RESTORED, key, value, Map.of(A, List.of(divergence)));
         assertThat(decoded(Divergence.RESTORED, key, value.subList(0, 2)))
-                .isEqualTo(Map.of(A, List.of(new Divergence("", A, 5, List.of(6L, 7L), List.of(8, 9), false))));
+                .isEqualTo(Map.of(A, List.of(new Divergence("", A, 5, List.of(6L, 7L), List.of(8, 9)))));
     }
 
     @Test
@@ -761,11 +761,9 @@ class StoredFieldsTest {
 
     @Test
     void hiddenConfigsOfLinks() {
-        LinkedTopic link = new LinkedTopic(
-                "dr", A, B, LinkedTopic.State.FAILING_OVER, List.of(1L, 2L), List.of(3L, 4L), List.of(7L, 8L));
+        LinkedTopic link =
+                new LinkedTopic("dr", A, B, LinkedTopic.State.FAILING_OVER, List.of(1L, 2L), List.of(3L, 4L));
         Map<String, String> configs = Map.of(
-                "rowlock.link.source.ends",
-                "7,8",
                 "rowlock.link.name",
                 "dr",
                 "rowlock.link.copy.id",
@@ -785,7 +783,7 @@ class StoredFieldsTest {
                 "rowlock.link.sealed",
                 "true");
 
-        assertThat(LinkedTopic.withSeal(link.addFailover(link.addForFailback(Map.of(), 5), List.of(7L, 8L), 6), true))
+        assertThat(LinkedTopic.withSeal(link.addFailover(link.addForFailback(Map.of(), 5), 6), true))
                 .isEqualTo(configs);
         assertThat(LinkedTopic.of(configs)).isEqualTo(link);
     }

@@ -194,6 +194,11 @@ public final class PartitionLog {
         appender.stampArrival(batches, origin);
     }
 
+    /** The offset after the last staged batch. */
+    public long stagedEndOffset() {
+        return contents.nextOffset();
+    }
+
     /**
      * Checks the producer state for one validated batch, assigns its offsets and leader epoch in place, and queues it
      * for the next {@link #write()}. The log retains the buffer until then, and the caller keeps its own reference.

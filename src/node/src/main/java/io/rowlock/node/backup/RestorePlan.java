@@ -106,13 +106,7 @@ record RestorePlan(Backup backup, RestoreOptions options) {
                                         .toList(),
                                 topic.partitions().stream()
                                         .map(PartitionInfo::leaderEpoch)
-                                        .toList(),
-                                leavesGap(topic))));
-    }
-
-    /** A drill reports the backup's offsets, and replaces no cluster. A sealed topic has lost nothing, and a gap would prevent its failback. */
-    private boolean leavesGap(TopicInfo topic) {
-        return !options.isDrill() && !LinkedTopic.isLinked(topic.configs()) && !LinkedTopic.isSealed(topic.configs());
+                                        .toList())));
     }
 
     /** A reassignment from this node to the original replicas. */

@@ -3,7 +3,6 @@ package io.rowlock.cli.link;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.broker.ClusterInProcess;
-import io.rowlock.broker.cluster.loss.OffsetGap;
 import io.rowlock.broker.partition.storage.Durability;
 import io.rowlock.cli.CommandRun;
 import io.rowlock.cli.OnOneNode;
@@ -139,10 +138,7 @@ class LinkCommandTest extends OnOneNode {
         CommandRun failover = command().run("link failover payments --yes --json");
         assertThat(failover.json().getString("state")).isEqualTo("failed-over");
         assertThat(failover.json().getInt("knownLostOffsets")).isPositive();
-        assertThat(Long.parseLong(failover.column("partitions", "boundary").get(0)))
-                .isGreaterThan(Long.parseLong(
-                                failover.column("partitions", "copiedEnd").get(0))
-                        + OffsetGap.MARGIN);
+        assertThat(failover.column("partitions", "boundary")).isEqualTo(failover.column("partitions", "copiedEnd"));
         assertThat(failover.err()).contains("is lost");
         command().input("d\n").run("produce payments");
     }

@@ -53,7 +53,7 @@ class PostgresLinkReportsTest {
         TestDatabase.empty(dataSource);
         addLink("dr");
         LinkedTopic failedOver = new LinkedTopic(
-                "dr", PAYMENTS, new UUID(0, 0), LinkedTopic.State.FAILED_OVER, List.of(20L), List.of(22L), List.of());
+                "dr", PAYMENTS, new UUID(0, 0), LinkedTopic.State.FAILED_OVER, List.of(20L), List.of(22L));
         Map<String, String> copying =
                 LinkedTopic.copying("dr", ORDERS, SOURCE_TOPIC).addTo(Map.of("retention.ms", "1"));
         Map<String, String> sealed = LinkedTopic.withSeal(failedOver.addTo(Map.of()), true);

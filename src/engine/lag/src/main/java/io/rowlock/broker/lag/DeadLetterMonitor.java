@@ -5,6 +5,7 @@ import io.rowlock.broker.alert.AlertSink;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.cluster.link.LinkedTopic;
+import io.rowlock.broker.cluster.loss.OffsetGap;
 import io.rowlock.broker.config.group.GroupSettings;
 import io.rowlock.broker.consumer.ConsumerProgress;
 import io.rowlock.broker.coordinator.store.group.CommittedOffset;
@@ -180,8 +181,8 @@ public final class DeadLetterMonitor {
         if (letters > 0) {
             found.put(
                     topic.id(),
-                    "Topic " + topic.name() + " has " + letters + " unhandled dead letter" + (letters == 1 ? "" : "s")
-                            + ", starting at " + first + ".");
+                    "Topic " + topic.name() + " has " + (letters >= OffsetGap.MARGIN ? "up to " : "") + letters
+                            + " unhandled dead letter" + (letters == 1 ? "" : "s") + ", starting at " + first + ".");
         }
     }
 

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * source's producer ids mean nothing in this cluster. It has no producer id, and Kafka's clients skip it like any control batch.
  *
  * @param copyId identifies the copy that a promotion ends, or is {@link #GAP}
- * @param copiedEnd the offset at which copying ended. No data record lies between it and the boundary
+ * @param copiedEnd the offset at which copying ended. Only abort markers lie between it and the boundary
  * @param offset the offset of the batch
  */
 public record LinkBoundary(UUID copyId, long copiedEnd, long offset) {
@@ -35,12 +35,6 @@ public record LinkBoundary(UUID copyId, long copiedEnd, long offset) {
     /** Whether the header is that of a boundary. */
     public static boolean mayBe(RecordBatch batch) {
         return batch.isControl() && !batch.hasProducerId();
-    }
-
-    /** The first offset that a complete batch accounts for. A promotion's boundary also stands for the offsets that it leaves out. */
-    public static long firstOffsetOf(RecordBatch batch) {
-        LinkBoundary boundary = of(batch);
-        return boundary == null || boundary.copyId.equals(GAP) ? batch.baseOffset() : boundary.copiedEnd;
     }
 
     /**

@@ -34,7 +34,6 @@ public enum HiddenConfig {
     LINK_STATE("state"),
     COPIED_ENDS("copied.ends"),
     BOUNDARIES("boundaries"),
-    SOURCE_ENDS("source.ends"),
     FAILBACK_AT("failback.ms"),
     FAILOVER_AT("failover.ms"),
     SEALED("sealed");

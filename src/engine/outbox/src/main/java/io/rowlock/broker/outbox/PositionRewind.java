@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The former cluster may still run after the divergence, so a newer position can belong to it too. Such a position
  * is lowered if its epoch is from before a restore. During the first day, it is also lowered if it has no epoch and
- * lies in the gap or beyond the log end. The relay then cannot start without the leaders of those partitions.
+ * lies beyond the log end. The relay then cannot start without the leaders of those partitions.
  */
 final class PositionRewind {
 
@@ -89,11 +89,7 @@ final class PositionRewind {
                         || divergence.follows(position.partition(), position.leaderEpoch())) {
                     lowered.merge(position, divergence.end(position.partition()), Math::min);
                 } else if (position.leaderEpoch() < 0 && now - divergence.atMillis() < OVERLAP_MILLIS) {
-                    if (divergence.isInGap(position.partition(), position.nextOffset())) {
-                        lowered.merge(position, divergence.end(position.partition()), Math::min);
-                    } else {
-                        doubtful.add(position);
-                    }
+                    doubtful.add(position);
                 }
             }
         }

@@ -10,7 +10,6 @@ import io.rowlock.log.compaction.SegmentRewriter;
 import io.rowlock.log.compaction.TrimmedRecords;
 import io.rowlock.log.damage.DamagedRange;
 import io.rowlock.log.damage.VerifiedBatches;
-import io.rowlock.log.transaction.LinkBoundary;
 import io.rowlock.ports.async.OutageLogger;
 import io.rowlock.ports.async.Stages;
 import io.rowlock.protocol.message.RepairReadResponse;
@@ -138,7 +137,7 @@ final class RangeCopy {
             boolean complete = batch.count() > batch.lastOffsetDelta()
                     || GapBatches.isGap(batch)
                     || TrimmedRecords.removeFrom(batch, first).count() == batch.nextOffset() - first;
-            long completeFrom = complete ? Math.max(offset, LinkBoundary.firstOffsetOf(batch)) : batch.nextOffset();
+            long completeFrom = complete ? batch.baseOffset() : batch.nextOffset();
             missing = missing.with(new OffsetSpan(offset, Math.min(completeFrom, until) - 1));
             if (batch.baseOffset() < until) {
                 matchesRemains =

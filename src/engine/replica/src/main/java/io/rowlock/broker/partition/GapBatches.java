@@ -3,7 +3,6 @@ package io.rowlock.broker.partition;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.rowlock.broker.cluster.loss.OffsetGap;
-import io.rowlock.log.transaction.LinkBoundary;
 import io.rowlock.protocol.record.BatchRewriter;
 import io.rowlock.protocol.record.RecordBatch;
 
@@ -19,10 +18,9 @@ public final class GapBatches {
         return batch.count() == 0 && !batch.hasProducerId() && batch.lastOffsetDelta() >= SPAN_MIN - 1;
     }
 
-    /** Whether records were removed from a complete batch, or between {@code previousEnd} and it. A gap has never had any. */
+    /** Whether records were removed from a batch, or between {@code previousEnd} and it. A gap has never had any. */
     public static boolean lacksRecords(RecordBatch batch, long previousEnd) {
-        return LinkBoundary.firstOffsetOf(batch) > previousEnd
-                || (batch.count() <= batch.lastOffsetDelta() && !isGap(batch));
+        return batch.baseOffset() > previousEnd || (batch.count() <= batch.lastOffsetDelta() && !isGap(batch));
     }
 
     /** A batch spans fewer than 2^31 offsets. A log may jump further than that, so two batches then enclose the gap. */

@@ -14,6 +14,7 @@ import io.rowlock.broker.partition.transaction.OpenTransaction;
 import io.rowlock.log.AppendOrigin;
 import io.rowlock.log.StageResult;
 import io.rowlock.protocol.ErrorCode;
+import io.rowlock.protocol.record.RecordBatch;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -140,10 +141,11 @@ final class LeaderRole implements Role {
             append.reject(ErrorCode.NOT_LEADER_OR_FOLLOWER, NO_LEASE);
             return false;
         }
+        boolean isGap = append.origin() == AppendOrigin.LINK && GapBatches.isGap(new RecordBatch(append.records()));
         if (!append.accept(result)) {
             return false;
         }
-        if (result instanceof StageResult.Staged staged) {
+        if (result instanceof StageResult.Staged staged && !isGap) {
             long records = staged.lastOffset() - staged.baseOffset() + 1;
             partition.traffic().recordIn(records, bytes);
             environment.metrics().recordAppend(bytes);

@@ -55,12 +55,16 @@ public final class LinkedLog {
                 && link.needsBoundary(partition.key().index(), log.startOffset());
     }
 
-    /** A log may end between the two boundaries of a failover, or of an uncleanly elected leader. */
+    /** A log may end between the two boundaries that an uncleanly elected leader writes. */
     private boolean lacksLastBoundary(LinkedTopic link) {
         LinkBoundary last = boundary(link);
-        return last == null
-                || (last.offset() < link.lastBoundary(partition.key().index(), last.copiedEnd())
-                        && last.offset() + 1 == log.endOffset());
+        return last == null || (last.offset() < storedBoundary(link) && last.offset() + 1 == log.endOffset());
+    }
+
+    /** The boundary's offset in the metadata, or -1. */
+    private long storedBoundary(LinkedTopic link) {
+        int index = partition.key().index();
+        return index < link.boundaries().size() ? link.boundaries().get(index) : -1;
     }
 
     private @Nullable LinkBoundary boundary(@Nullable LinkedTopic link) {
@@ -209,11 +213,11 @@ public final class LinkedLog {
         LinkBoundary earlier = boundary(link);
         long copiedEnd = earlier == null ? log.endOffset() : earlier.copiedEnd();
         batches.add(new LinkBoundary(link.copyId(), copiedEnd, offset).toBatch(leaderEpoch, now));
-        long last = link.lastBoundary(partition.key().index(), copiedEnd);
-        if (last > offset) {
+        long stored = storedBoundary(link);
+        if (stored > offset) {
             // Without the second boundary, a replica that starts between the two offsets would write one behind local
             // records. Without the first, followers would start this epoch later than the leader.
-            batches.add(new LinkBoundary(link.copyId(), copiedEnd, last).toBatch(leaderEpoch, now));
+            batches.add(new LinkBoundary(link.copyId(), copiedEnd, stored).toBatch(leaderEpoch, now));
         }
         ByteBuf all = Unpooled.copiedBuffer(batches.toArray(ByteBuf[]::new));
         return partition.stageNow(newAppend(all, PartitionAppend.ACKS_ALL, new CompletableFuture<>()))

@@ -1,5 +1,6 @@
 package io.rowlock.broker.partition;
 
+import io.netty.buffer.ByteBuf;
 import io.rowlock.broker.cluster.image.PartitionInfo;
 import io.rowlock.broker.cluster.loss.OffsetGap;
 import io.rowlock.broker.cluster.store.IsrChange;
@@ -17,6 +18,7 @@ import io.rowlock.broker.partition.storage.ConsumedOffset;
 import io.rowlock.broker.partition.storage.FlushPolicy;
 import io.rowlock.broker.partition.storage.LogSnapshot;
 import io.rowlock.broker.partition.storage.PartitionKey;
+import io.rowlock.log.AppendOrigin;
 import io.rowlock.log.PartitionLog;
 import io.rowlock.log.ReadResult;
 import io.rowlock.log.producer.ActiveProducer;
@@ -28,6 +30,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicReference;
@@ -281,7 +284,7 @@ public final class Partition {
         lifecycle.reportConditionIfChanged();
     }
 
-    /** Whether an election or a restore has left an {@link OffsetGap} in this partition. Any thread. */
+    /** Whether this partition has an {@link OffsetGap}, or gets one with its next record. Any thread. */
     public boolean hasGap() {
         return hasGap;
     }
@@ -409,12 +412,27 @@ public final class Partition {
             append.reject(notServingError(), null);
             return false;
         }
-        boolean staged = !linkedLog.reject(append) && leader.stage(append);
+        boolean staged = !linkedLog.reject(append) && stageGapBefore(append, leader) && leader.stage(append);
         if (staged && !writeQueued) {
             writeQueued = true;
             owner.writeSoon(this);
         }
         return staged;
+    }
+
+    /** Returns false if a deferred gap cannot be staged, and rejects the append with that error. */
+    private boolean stageGapBefore(PartitionAppend append, LeaderRole leader) {
+        ByteBuf gap = append.origin() == AppendOrigin.CLIENT ? roles.deferredGap(leader.epoch()) : null;
+        if (gap == null) {
+            return true;
+        }
+        AtomicReference<AppendOutcome> outcome = new AtomicReference<>();
+        if (stageNow(append.precededBy(gap, outcome::set))) {
+            return true;
+        }
+        AppendOutcome rejection = Objects.requireNonNull(outcome.get());
+        append.reject(rejection.error(), rejection.message());
+        return false;
     }
 
     ErrorCode notServingError() {

@@ -162,6 +162,13 @@ public final class PartitionAppend {
         return true;
     }
 
+    /** An append of batches that have their offsets, with the acknowledgement and the deadline of this one. */
+    PartitionAppend precededBy(ByteBuf batches, Consumer<AppendOutcome> onOutcome) {
+        PartitionAppend first = new PartitionAppend(partition, batches, acks, deadlineNanos, onOutcome);
+        first.setOrigin(AppendOrigin.LINK);
+        return first;
+    }
+
     private void assign(long base, long last, long appendTime) {
         baseOffset = base;
         lastOffset = last;

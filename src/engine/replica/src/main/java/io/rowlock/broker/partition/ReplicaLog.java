@@ -142,6 +142,11 @@ final class ReplicaLog {
         return requireOpen().view().logEndOffset();
     }
 
+    /** Like {@link #endOffset}, with the staged batches. */
+    long stagedEndOffset() {
+        return requireOpen().stagedEndOffset();
+    }
+
     /** Returns -1 if the log is empty. */
     int epochOfLastBatch() {
         LogView view = requireOpen().view();

@@ -156,7 +156,7 @@ final class RoleManager {
 
     /** Returns false if the write has failed. A log that a link copies keeps the offsets of its source. */
     private boolean leaveGap(int leaderEpoch, long end) {
-        if (gap.equals(OffsetGap.NONE) || partition.linkedLog().isReadOnly()) {
+        if (gap.isDeferred() || partition.linkedLog().isReadOnly()) {
             return true;
         }
         long until = gap.nextOffset(end, log.epochOfLastBatch());
@@ -166,6 +166,19 @@ final class RoleManager {
         ByteBuf batches = GapBatches.between(
                 end, until, leaderEpoch, partition.owner().clock().wallMillis());
         return log.stage(batches, leaderEpoch, AppendOrigin.LINK) instanceof StageResult.Staged && log.write();
+    }
+
+    /** The batches that must precede a producer's record, or null. */
+    @Nullable
+    ByteBuf deferredGap(int leaderEpoch) {
+        long end = log.stagedEndOffset();
+        return gap.isDeferred() && end < gap.floor()
+                ? GapBatches.between(
+                        end,
+                        gap.nextOffset(end, -1),
+                        leaderEpoch,
+                        partition.owner().clock().wallMillis())
+                : null;
     }
 
     private void makeFollower(PartitionInfo info) {

@@ -491,6 +491,52 @@ class PartitionLifecycleTest {
         assertThat(error(served)).isEqualTo(ErrorCode.NONE);
     }
 
+    private Partition withDeferredGap() {
+        Partition partition = sim.assign(TOPIC);
+        sim.append(partition, ALL);
+        sim.syncAll();
+        storeGap(partition, OffsetGap.NONE.deferred(1));
+        return sim.assign(topic("t", 1, 1));
+    }
+
+    private void storeGap(Partition partition, OffsetGap gap) {
+        sim.setEntries(MetadataEntries.of(Map.of(
+                OffsetGap.STORED.name(),
+                Map.of(
+                        PartitionId.FIELDS.encode(partition.key().id()),
+                        List.of(Integer.toString(gap.lastEpoch()), Long.toString(gap.floor()))))));
+    }
+
+    @Test
+    void aDeferredGapPrecedesOnlyTheFirstOfSeveralStagedRecords() {
+        Partition partition = withDeferredGap();
+        assertThat(partition.view().endOffset()).isEqualTo(1);
+
+        List<Append> appends = List.of(sim.handOver(partition, ALL, batch(1)), sim.handOver(partition, ALL, batch(1)));
+        sim.owner.runAll();
+        sim.syncAll();
+
+        assertThat(appends)
+                .map(each -> Objects.requireNonNull(each.outcome).baseOffset())
+                .containsExactly(OffsetGap.MARGIN + 1, OffsetGap.MARGIN + 2);
+    }
+
+    @Test
+    void aDeferredGapThatHitsAFullDiskPrecedesTheNextRecord() {
+        Partition partition = withDeferredGap();
+        sim.disk.setCapacity(sim.disk.usedBytes());
+        Append failed = sim.append(partition, ALL);
+        sim.pass(Duration.ofSeconds(5));
+        assertThat(error(failed)).isNotEqualTo(ErrorCode.NONE);
+
+        sim.disk.setCapacity(Long.MAX_VALUE);
+        sim.pass(Duration.ofSeconds(5));
+        Append served = sim.append(partition, ALL);
+        sim.syncAll();
+
+        assertThat(Objects.requireNonNull(served.outcome).baseOffset()).isEqualTo(OffsetGap.MARGIN + 1);
+    }
+
     /** A leader that repeated the write at once would never let its owner become idle. */
     @Test
     @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
@@ -498,9 +544,7 @@ class PartitionLifecycleTest {
         Partition partition = sim.assign(TOPIC);
         sim.append(partition, ALL);
         sim.syncAll();
-        sim.setEntries(MetadataEntries.of(Map.of(
-                OffsetGap.STORED.name(),
-                Map.of(PartitionId.FIELDS.encode(partition.key().id()), List.of("0", "0")))));
+        storeGap(partition, new OffsetGap(0, 0));
         sim.disk.setCapacity(sim.disk.usedBytes());
 
         sim.assign(topic("t", 1, 1));

@@ -42,8 +42,8 @@ class RestoredPositionsTest {
         SimOutbox database = new SimOutbox(site.world, "shop");
         database.positions.put(TOPIC, new SimOutbox.Position(position, site.world.nowMillis() + millisAfterRestore));
         UUID deletedId = site.world.random.uuid();
-        var restore = new Divergence(
-                restoredTopic, deletedId, site.clock().wallMillis(), List.of(RESTORED_END), List.of(1), true);
+        var restore =
+                new Divergence(restoredTopic, deletedId, site.clock().wallMillis(), List.of(RESTORED_END), List.of(1));
         Wait.result(site.store().updateEntries(entries -> {
             Divergence.storeRestored(entries, Map.of(deletedId, restore));
             return true;

@@ -165,17 +165,16 @@ class StandbyClusterTest {
         awaitRows(standby, "SELECT (state, copied_end, lag_records) FROM rowlock.v_link_partitions", lost, lost);
         assertThat(query(standby, block("Fail over", "sql", 0))).containsExactly(ORDERS, ORDERS);
         assertThat(records(standby)).isEqualTo(copied);
-        long boundary = firstLost + RECORDS + OffsetGap.MARGIN;
-        assertThat(write(standby)).isEqualTo(boundary + 1);
+        assertThat(write(standby)).isEqualTo(firstLost + RECORDS + OffsetGap.MARGIN);
 
         OutboxDatabase shop = OutboxDatabase.create(standby.postgres(), "shop");
         shop.run(
-                "SELECT rowlock.consume('g', 'orders', 0, 1999999), rowlock.consume('g', 'orders', 1, 2), rowlock.consume('g', 'orders', 5, 2)");
+                "SELECT rowlock.consume('g', 'orders', 0, 999), rowlock.consume('g', 'orders', 1, 2), rowlock.consume('g', 'orders', 5, 2)");
         assertThat(shop.movePositions(standby, "--yes").err())
-                .contains("is lowered from 2000000", "rowlock.reset_position");
+                .contains("is lowered from 1000", "rowlock.reset_position");
         assertThat(shop.query(
                         "SELECT next_offset FROM rowlock.v_positions WHERE topic_id IS NOT NULL ORDER BY partition"))
-                .containsExactly(Long.toString(boundary), "3", "0");
+                .containsExactly(Long.toString(firstLost), "3", "0");
         return tail;
     }
 

@@ -2,7 +2,6 @@ package io.rowlock.systemtest.release;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rowlock.broker.cluster.loss.OffsetGap;
 import io.rowlock.embedded.EmbeddedBroker;
 import io.rowlock.embedded.EmbeddedBrokerBuilder;
 import io.rowlock.sql.InstallScript;
@@ -14,7 +13,6 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -22,7 +20,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Tests that today's build finds the {@link SampleState} that each release stored, and continues to work with it. */
 @SafetyTier
 class ReleasedStateTest {
-    private static final Pattern PARTITION_END = Pattern.compile("^(  partition .* to )(\\d+)$");
 
     static List<Release> releases() {
         return Release.SECOND.andLater();
@@ -154,7 +151,7 @@ class ReleasedStateTest {
 
     /**
      * A restore changes the cluster id and the links' states. It omits producers, the leader epochs of committed offsets, the groups'
-     * types and members, and so the groups that have only members. Each partition ends after a gap.
+     * types and members, and so the groups that have only members.
      */
     private static List<String> restorable(List<String> lines) {
         return lines.stream()
@@ -162,9 +159,6 @@ class ReleasedStateTest {
                 .filter(line -> !line.matches("group active-(classic|consumer).*"))
                 .map(line ->
                         line.replaceFirst("^(  offset .*) epoch -?\\d+", "$1").replaceFirst("^(group \\S+) .*", "$1"))
-                .map(line -> PARTITION_END
-                        .matcher(line)
-                        .replaceFirst(end -> end.group(1) + Long.parseLong(end.group(2)) % OffsetGap.MARGIN))
                 .toList();
     }
 

@@ -1,7 +1,9 @@
 package io.rowlock.broker.link.control;
 
+import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.link.LinkDefinition;
 import io.rowlock.broker.cluster.link.LinkedTopic;
+import io.rowlock.broker.cluster.loss.OffsetGap;
 import io.rowlock.broker.cluster.store.ConfigChange;
 import io.rowlock.broker.link.source.LinkException;
 import io.rowlock.broker.link.spi.LinkEnvironment;
@@ -305,8 +307,21 @@ final class LinkSession {
             List<ConfigChange> changes = new ArrayList<>();
             topics.forEach(topic -> next(topic, progress, failedOver).ifPresent(changes::add));
             describe(progress);
-            return LocalTopic.commit(node, changes).thenApply(done -> describe(progress));
+            return storeGaps(failedOver ? topics : List.of())
+                    .thenCompose(stored -> LocalTopic.commit(node, changes))
+                    .thenApply(done -> describe(progress));
         });
+    }
+
+    /** Precedes the failover of these topics, so that no new record takes an offset that the source has used. */
+    CompletionStage<Void> storeGaps(List<LocalTopic> topics) {
+        Map<PartitionId, OffsetGap> gaps = topics.stream()
+                .filter(LocalTopic::isCopying)
+                .flatMap(topic -> IntStream.range(0, topic.partitionCount()).mapToObj(topic::id))
+                .collect(Collectors.toMap(id -> id, id -> OffsetGap.NONE.deferred(lags.sourceEnd(id))));
+        return gaps.isEmpty()
+                ? CompletableFuture.completedFuture(null)
+                : node.metadata().updateEntries(entries -> OffsetGap.store(entries, gaps, Set.of()));
     }
 
     private Optional<ConfigChange> next(LocalTopic topic, Progress progress, boolean failedOver) {
@@ -319,7 +334,7 @@ final class LinkSession {
             if (hasBoundary) {
                 return Optional.of(topic.changeTo(link.with(LinkedTopic.State.FAILING_OVER)));
             }
-            return failedOver ? Optional.of(failOver(topic)) : Optional.empty();
+            return failedOver ? Optional.of(topic.failOver(node.clock().wallMillis())) : Optional.empty();
         }
         if (link.state().isFinal() || !progress.all(topic.info(), report -> report.boundary() >= 0)) {
             return Optional.empty();
@@ -332,12 +347,7 @@ final class LinkSession {
                         ? LinkedTopic.State.PROMOTED
                         : LinkedTopic.State.FAILED_OVER,
                 progress.values(topic.info(), report -> report.copiedEnd()),
-                progress.values(topic.info(), report -> report.boundary()),
-                List.of())));
-    }
-
-    ConfigChange failOver(LocalTopic topic) {
-        return topic.failOver(lags, node.clock().wallMillis());
+                progress.values(topic.info(), report -> report.boundary()))));
     }
 
     /** See {@link Promotion}. */

@@ -15,7 +15,6 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.UnaryOperator;
-import java.util.stream.IntStream;
 
 /** A topic of this cluster together with its link state, as one image has it. */
 record LocalTopic(TopicInfo info, LinkedTopic link) {
@@ -72,11 +71,8 @@ record LocalTopic(TopicInfo info, LinkedTopic link) {
         return change(next::addTo);
     }
 
-    ConfigChange failOver(LagTracker lags, long nowMillis) {
-        List<Long> sourceEnds = IntStream.range(0, partitionCount())
-                .mapToObj(index -> lags.sourceEnd(id(index)))
-                .toList();
-        return change(configs -> link.addFailover(configs, sourceEnds, nowMillis));
+    ConfigChange failOver(long nowMillis) {
+        return change(configs -> link.addFailover(configs, nowMillis));
     }
 
     /** Commits the changes, and completes when this node has applied them. Skips topics that were deleted. */

@@ -70,11 +70,12 @@ record TopicMoves(LinkEnvironment node, LinkCoordinator coordinator, LinkDefinit
                 .thenCompose(over -> request.topics().isEmpty()
                         ? definitions.setMode(request.name(), Set.of(Mode.values()), Mode.FAILED_OVER)
                         : CompletableFuture.completedFuture(null))
+                .thenCompose(done -> session.storeGaps(selected(session, request)))
                 .thenCompose(done -> LocalTopic.commit(
                         node,
                         selected(session, request).stream()
                                 .filter(LocalTopic::isCopying)
-                                .map(session::failOver)
+                                .map(topic -> topic.failOver(node.clock().wallMillis()))
                                 .toList()))
                 .thenCompose(done -> awaitBoundaries(session, request, session.lastProblems()));
     }

@@ -287,7 +287,7 @@ public final class LinkedPartitions {
         LinkBoundary boundary = state.boundary();
         if (boundary != null) {
             progress.setCopiedEnd(boundary.copiedEnd())
-                    .setBoundary(!state.readOnly() && boundary.offset() < view.highWatermark() ? boundary.offset() : -1)
+                    .setBoundary(boundary.offset() < view.highWatermark() ? boundary.offset() : -1)
                     .setAbortedProducers(aborted.getOrDefault(
                             new CopyHistory.Key(
                                     boundary.copyId(), partition.key().index()),

@@ -8,11 +8,9 @@ import static io.rowlock.broker.config.HiddenConfig.FAILOVER_AT;
 import static io.rowlock.broker.config.HiddenConfig.LINK_NAME;
 import static io.rowlock.broker.config.HiddenConfig.LINK_STATE;
 import static io.rowlock.broker.config.HiddenConfig.SEALED;
-import static io.rowlock.broker.config.HiddenConfig.SOURCE_ENDS;
 import static io.rowlock.broker.config.HiddenConfig.SOURCE_TOPIC_ID;
 
 import io.rowlock.broker.cluster.image.FieldType;
-import io.rowlock.broker.cluster.loss.OffsetGap;
 import io.rowlock.broker.config.HiddenConfig;
 import io.rowlock.broker.config.topic.DeletionProtection;
 import io.rowlock.broker.config.topic.TieringConfigs;
@@ -23,7 +21,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,17 +31,10 @@ import org.jspecify.annotations.Nullable;
  *     promotions
  * @param sourceTopicId zero if the source has no topic ids
  * @param copiedEnds the offset at which copying ended, by partition index. Empty until the topic {@linkplain State#isFinal is final}
- * @param boundaries the offset of each boundary. Abort markers and a failover's gap lie between the copied end and it
- * @param sourceEnds the source's last known end offsets, or 0. Empty except during a failover
+ * @param boundaries the offset of each boundary. Abort markers precede it if it is above the copied end
  */
 public record LinkedTopic(
-        String link,
-        UUID copyId,
-        UUID sourceTopicId,
-        State state,
-        List<Long> copiedEnds,
-        List<Long> boundaries,
-        List<Long> sourceEnds) {
+        String link, UUID copyId, UUID sourceTopicId, State state, List<Long> copiedEnds, List<Long> boundaries) {
 
     /** The settings that a link does not copy. Kafka's flush settings would turn off this cluster's syncs, and a paused upload would turn off its backup. */
     public static final Set<String> LOCAL_SETTINGS = Set.of(
@@ -82,11 +72,10 @@ public record LinkedTopic(
     public LinkedTopic {
         copiedEnds = List.copyOf(copiedEnds);
         boundaries = List.copyOf(boundaries);
-        sourceEnds = List.copyOf(sourceEnds);
     }
 
     public static LinkedTopic copying(String link, UUID copyId, UUID sourceTopicId) {
-        return new LinkedTopic(link, copyId, sourceTopicId, State.COPYING, List.of(), List.of(), List.of());
+        return new LinkedTopic(link, copyId, sourceTopicId, State.COPYING, List.of(), List.of());
     }
 
     /** Null for a topic that was never linked. */
@@ -100,8 +89,7 @@ public record LinkedTopic(
                         UUID.fromString(SOURCE_TOPIC_ID.get(configs)),
                         STATE.parse(Objects.requireNonNull(LINK_STATE.get(configs))),
                         offsets(COPIED_ENDS.get(configs)),
-                        offsets(BOUNDARIES.get(configs)),
-                        offsets(SOURCE_ENDS.get(configs)));
+                        offsets(BOUNDARIES.get(configs)));
     }
 
     private static List<Long> offsets(@Nullable String list) {
@@ -109,27 +97,7 @@ public record LinkedTopic(
     }
 
     public LinkedTopic with(State next) {
-        return new LinkedTopic(link, copyId, sourceTopicId, next, copiedEnds, boundaries, sourceEnds);
-    }
-
-    /**
-     * The offset that a log's last boundary must reach, or -1. A failover leaves out the offsets that the source may have used, for the
-     * same reason as an {@link OffsetGap}.
-     */
-    public long lastBoundary(int index, long copiedEnd) {
-        if (index < boundaries.size()) {
-            return boundaries.get(index);
-        }
-        return state == State.FAILING_OVER && index < sourceEnds.size()
-                ? Math.max(copiedEnd, sourceEnds.get(index)) + OffsetGap.MARGIN
-                : -1;
-    }
-
-    /** Whether a finished failover has left those offsets out. A failover of release 1.2.0 has not. */
-    public boolean hasGap() {
-        return !boundaries.isEmpty()
-                && IntStream.range(0, boundaries.size())
-                        .allMatch(index -> boundaries.get(index) - copiedEnds.get(index) >= OffsetGap.MARGIN);
+        return new LinkedTopic(link, copyId, sourceTopicId, next, copiedEnds, boundaries);
     }
 
     /**
@@ -143,7 +111,7 @@ public record LinkedTopic(
     /** Returns {@code configs} with this state, and without a seal. */
     public Map<String, String> addTo(Map<String, String> configs) {
         Map<String, String> next = new TreeMap<>(configs);
-        next.keySet().removeAll(Set.of(SEALED.key(), COPIED_ENDS.key(), BOUNDARIES.key(), SOURCE_ENDS.key()));
+        next.keySet().removeAll(Set.of(SEALED.key(), COPIED_ENDS.key(), BOUNDARIES.key()));
         next.put(LINK_NAME.key(), link);
         next.put(COPY_ID.key(), copyId.toString());
         next.put(SOURCE_TOPIC_ID.key(), sourceTopicId.toString());
@@ -151,9 +119,6 @@ public record LinkedTopic(
         if (!boundaries.isEmpty()) {
             next.put(COPIED_ENDS.key(), OFFSETS.format(copiedEnds));
             next.put(BOUNDARIES.key(), OFFSETS.format(boundaries));
-        }
-        if (!sourceEnds.isEmpty()) {
-            next.put(SOURCE_ENDS.key(), OFFSETS.format(sourceEnds));
         }
         return next;
     }
@@ -167,10 +132,8 @@ public record LinkedTopic(
     }
 
     /** Returns {@code configs} with the start of a failover, before which no client has written to the topic. */
-    public Map<String, String> addFailover(Map<String, String> configs, List<Long> knownSourceEnds, long nowMillis) {
-        LinkedTopic failingOver = new LinkedTopic(
-                link, copyId, sourceTopicId, State.FAILING_OVER, copiedEnds, boundaries, knownSourceEnds);
-        return FAILOVER_AT.with(failingOver.addTo(configs), Long.toString(nowMillis));
+    public Map<String, String> addFailover(Map<String, String> configs, long nowMillis) {
+        return FAILOVER_AT.with(with(State.FAILING_OVER).addTo(configs), Long.toString(nowMillis));
     }
 
     /** When the topic's failover began, or -1. */

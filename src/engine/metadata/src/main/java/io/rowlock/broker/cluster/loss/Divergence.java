@@ -1,6 +1,5 @@
 package io.rowlock.broker.cluster.loss;
 
-import static io.rowlock.broker.cluster.image.FieldType.BOOLEAN;
 import static io.rowlock.broker.cluster.image.FieldType.ID;
 import static io.rowlock.broker.cluster.image.FieldType.INT;
 import static io.rowlock.broker.cluster.image.FieldType.LONG;
@@ -31,10 +30,8 @@ import java.util.stream.Stream;
  * @param atMillis no record of the new history is older
  * @param ends by partition, the end of what both histories share. A later partition shares nothing
  * @param firstEpochs by partition, a leader epoch between those of the two histories. Empty after a failover, whose epochs are unrelated
- * @param hasGap whether new records leave out the {@link OffsetGap#MARGIN} above each end
  */
-public record Divergence(
-        String topic, UUID formerTopicId, long atMillis, List<Long> ends, List<Integer> firstEpochs, boolean hasGap) {
+public record Divergence(String topic, UUID formerTopicId, long atMillis, List<Long> ends, List<Integer> firstEpochs) {
 
     private static final Layout<Map.Entry<UUID, Long>> KEY = Layout.pair("topicId", ID, "restoredAt", LONG);
 
@@ -43,8 +40,7 @@ public record Divergence(
         List<Long> ends = f.field("ends", LONG.list(), Divergence::ends);
         List<Integer> firstEpochs = f.field("firstEpochs", INT.list(), Divergence::firstEpochs);
         String topic = f.optional("topic", TEXT, Divergence::topic, "");
-        boolean hasGap = f.optional("hasGap", BOOLEAN, Divergence::hasGap, false);
-        return new Divergence(topic, key.getKey(), key.getValue(), ends, firstEpochs, hasGap);
+        return new Divergence(topic, key.getKey(), key.getValue(), ends, firstEpochs);
     });
 
     /** By topic id. {@code v_restored_topics} reads it too. */
@@ -59,14 +55,6 @@ public record Divergence(
 
     public long end(int partition) {
         return partition < ends.size() ? ends.get(partition) : 0;
-    }
-
-    /** Whether a position follows a record that only the former history can have. */
-    public boolean isInGap(int partition, long nextOffset) {
-        return hasGap
-                && partition < ends.size()
-                && nextOffset > end(partition)
-                && nextOffset - end(partition) < OffsetGap.MARGIN;
     }
 
     /** Whether a record with this leader epoch, or -1, may belong to the former history. */
@@ -115,10 +103,10 @@ public record Divergence(
             if (link != null && link.state().isFinal() && failedOverAt >= 0) {
                 // A position has the local id if a restore has undone an earlier promotion.
                 Stream.of(link.sourceTopicId(), topic.id())
-                        .forEach(id -> own.add(new Divergence(
-                                topic.name(), id, failedOverAt, link.copiedEnds(), List.of(), link.hasGap())));
+                        .forEach(id ->
+                                own.add(new Divergence(topic.name(), id, failedOverAt, link.copiedEnds(), List.of())));
             } else if (link == null && own.isEmpty() && restoredAt >= 0) {
-                own.add(new Divergence(topic.name(), topic.id(), restoredAt, List.of(), List.of(), false));
+                own.add(new Divergence(topic.name(), topic.id(), restoredAt, List.of(), List.of()));
             }
             if (!own.isEmpty()) {
                 all.put(topic.name(), own);

@@ -12,12 +12,15 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The offsets that a partition leaves out after an election that may have lost records, or after a restore of the cluster.
+ * The offsets that a partition leaves out after an election, a restore or a failover that may have lost records.
  *
  * <p>A consumer has read up to offset 200, and the new leader's log ends at 100. If new records took the offsets from 100 on, a consumer
  * that does not check leader epochs would skip a hundred of them.
  *
- * @param lastEpoch the partition's leader epoch before the election or the restore
+ * <p>A restore or a failover affects every partition. Its gap is therefore deferred until the next record, so that an idle partition
+ * shows no lag, and an empty one stays empty.
+ *
+ * @param lastEpoch the partition's leader epoch before the election, or -1 if the gap is deferred
  * @param floor no new record gets a lower offset
  */
 public record OffsetGap(int lastEpoch, long floor) {
@@ -39,6 +42,15 @@ public record OffsetGap(int lastEpoch, long floor) {
     /** The gap of a further election. The partition may have had records above this one that no leader has reported. */
     public OffsetGap next(int epoch, long reportedHighWatermark) {
         return new OffsetGap(epoch, Math.max(floor, reportedHighWatermark) + MARGIN);
+    }
+
+    /** The gap of a restore or a failover. It starts above this one, for the same reason as in {@link #next}. */
+    public OffsetGap deferred(long knownEnd) {
+        return next(-1, knownEnd);
+    }
+
+    public boolean isDeferred() {
+        return lastEpoch < 0;
     }
 
     /**

@@ -45,6 +45,6 @@ public record RestoredTopic(UUID formerId, long atMillis, long manifest, int fir
     }
 
     Divergence divergence(String topic) {
-        return new Divergence(topic, formerId, atMillis, ends, Collections.nCopies(ends.size(), firstEpoch), false);
+        return new Divergence(topic, formerId, atMillis, ends, Collections.nCopies(ends.size(), firstEpoch));
     }
 }

@@ -11,6 +11,7 @@ import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.image.PartitionInfo;
 import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.cluster.link.LinkDefinition;
+import io.rowlock.broker.cluster.link.LinkedTopic;
 import io.rowlock.broker.cluster.loss.Divergence;
 import io.rowlock.broker.cluster.loss.Loss;
 import io.rowlock.broker.cluster.loss.OffsetGap;
@@ -94,21 +95,18 @@ public final class BucketRestoreRules {
         Loss.store(entries, losses);
     }
 
-    /** The original may have had records above an earlier gap that the backup does not reach. */
+    /** A mirror topic continues the history of its source, and gets no gap. */
     private static Map<PartitionId, OffsetGap> gaps(MetadataImage image, Map<UUID, Divergence> divergences) {
         Map<PartitionId, OffsetGap> earlier = image.entries().get(OffsetGap.STORED);
         Map<PartitionId, OffsetGap> gaps = new HashMap<>();
         for (TopicInfo topic : image.topics()) {
-            Divergence divergence = Objects.requireNonNull(divergences.get(topic.id()));
-            if (!divergence.hasGap()) {
+            if (LinkedTopic.isLinked(topic.configs())) {
                 continue;
             }
+            Divergence divergence = Objects.requireNonNull(divergences.get(topic.id()));
             for (PartitionInfo info : topic.partitions()) {
                 PartitionId id = new PartitionId(topic.id(), info.index());
-                gaps.put(
-                        id,
-                        earlier.getOrDefault(id, OffsetGap.NONE)
-                                .next(info.leaderEpoch(), divergence.end(info.index())));
+                gaps.put(id, earlier.getOrDefault(id, OffsetGap.NONE).deferred(divergence.end(info.index())));
             }
         }
         return gaps;

@@ -358,7 +358,7 @@ public enum StateKind {
                     "No new record is skipped. Only a consumer that passes leader epochs detects the lost ones.",
                     LOST_DISK),
             reset(
-                    "New records follow a [gap](../design/sql.md#after-a-restore-or-a-failover). An offset beyond the remaining records is lowered, which `rowlock doctor` lists.",
+                    "New records follow a [gap](../design/sql.md#after-a-restore-or-a-failover). An offset beyond the remaining records is lowered, which `rowlock doctor` or `move_positions` lists.",
                     RESTORE,
                     FAILOVER),
             kept(

@@ -5,7 +5,6 @@ import io.netty.buffer.Unpooled;
 import io.rowlock.broker.outbox.source.LogPosition;
 import io.rowlock.broker.partition.storage.LogSnapshot;
 import io.rowlock.log.ReadResult;
-import io.rowlock.log.transaction.LinkBoundary;
 import io.rowlock.protocol.record.RecordBatch;
 import io.rowlock.protocol.record.RecordBatches;
 import java.io.IOException;
@@ -45,7 +44,7 @@ record BatchSearch(long nextOffset, boolean complete) {
                 if (batch.producerId() == producerId && batch.producerEpoch() == producerEpoch) {
                     return new BatchSearch(batch.nextOffset(), complete);
                 }
-                complete &= LinkBoundary.firstOffsetOf(batch) <= next;
+                complete &= batch.baseOffset() <= next;
                 next = batch.nextOffset();
             }
         }

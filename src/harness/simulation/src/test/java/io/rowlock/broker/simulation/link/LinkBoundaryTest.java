@@ -1,6 +1,5 @@
 package io.rowlock.broker.simulation.link;
 
-import static io.rowlock.broker.cluster.loss.OffsetGap.MARGIN;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.broker.partition.PartitionView;
@@ -34,13 +33,12 @@ class LinkBoundaryTest extends LinkScenario {
         // Before the election, the healed network could still deliver a fetch response with the batch.
         others.forEach(node -> world.network.heal(ahead.machine(), node.machine()));
         assertThat(alter(LinkOperation.FAILOVER).waitingFor()).isEmpty();
-        assertThat(leader().endOffset()).isEqualTo(MARGIN + 1);
+        assertThat(leader().endOffset()).isEqualTo(1);
 
         electUncleanly(ahead);
 
         assertThat(LinkInvariants.read(leader().leaderLog()).promoted()).isTrue();
-        assertThat(LinkInvariants.read(leader().leaderLog()).copiedEnd()).isEqualTo(5);
-        assertThat(leader().lastStableOffset()).isEqualTo(MARGIN + 1);
+        assertThat(leader().lastStableOffset()).isEqualTo(7);
     }
 
     @Test
@@ -50,7 +48,7 @@ class LinkBoundaryTest extends LinkScenario {
         electUncleanly(behind);
 
         assertThat(LinkInvariants.read(leader().leaderLog()).copiedEnd()).isEqualTo(2);
-        assertThat(leader().lastStableOffset()).isEqualTo(MARGIN + 8);
+        assertThat(leader().lastStableOffset()).isEqualTo(8);
         assertThat(cluster.nodes)
                 .map(node -> cluster.view(node.id, 0).openLog().epochOf(2))
                 .containsOnly(leader().leaderEpoch());
@@ -80,10 +78,10 @@ class LinkBoundaryTest extends LinkScenario {
 
         electUncleanly(follower);
 
-        assertThat(leader().lastStableOffset()).isEqualTo(MARGIN + 8);
+        assertThat(leader().lastStableOffset()).isEqualTo(8);
     }
 
-    /** Returns a stopped node whose copy ends at offset 2. The others have copied up to offset 7. */
+    /** Returns a stopped node whose copy ends at offset 2. The others have the boundary at offset 7. */
     private SimNode failOverWithoutOneNode() {
         start();
         first().write(2, -1, false);
@@ -93,7 +91,7 @@ class LinkBoundaryTest extends LinkScenario {
         first().write(5, -1, false);
         advance(10);
         assertThat(alter(LinkOperation.FAILOVER).waitingFor()).isEmpty();
-        assertThat(leader().endOffset()).isEqualTo(MARGIN + 8);
+        assertThat(leader().endOffset()).isEqualTo(8);
         return behind;
     }
 

@@ -7,7 +7,6 @@ import io.rowlock.broker.access.acl.CopiedAcls;
 import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.cluster.link.CopyHistory;
 import io.rowlock.broker.cluster.link.LinkDefinition;
-import io.rowlock.broker.cluster.loss.OffsetGap;
 import io.rowlock.broker.cluster.security.AuthorizationMode;
 import io.rowlock.broker.cluster.store.ConfigChange;
 import io.rowlock.broker.cluster.store.ConfigResource;
@@ -76,9 +75,9 @@ class LinkScenariosTest extends LinkScenario {
 
         DescribedPartition report = status().topics().get(0).partitions().get(0);
         assertThat(List.of(report.copiedEnd(), report.boundary(), report.lagRecords()))
-                .containsExactly(2L, 7 + OffsetGap.MARGIN, 5L);
+                .containsExactly(2L, 3L, 5L);
         assertThat(report.abortedProducers()).containsExactly(PRODUCER);
-        assertThat(leader().lastStableOffset()).isEqualTo(report.boundary() + 1);
+        assertThat(leader().lastStableOffset()).isEqualTo(4);
     }
 
     @ParameterizedTest
