@@ -9,6 +9,7 @@ import io.rowlock.systemtest.Clients;
 import io.rowlock.systemtest.Cluster;
 import io.rowlock.systemtest.OutboxDatabase;
 import io.rowlock.systemtest.OutputOnFailure;
+import io.rowlock.systemtest.Rights;
 import io.rowlock.systemtest.Target;
 import io.rowlock.systemtest.conventions.QuickstartTest;
 import io.rowlock.systemtest.process.CommandResult;
@@ -35,7 +36,10 @@ import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.errors.PolicyViolationException;
+import org.apache.kafka.common.resource.ResourceType;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -197,8 +201,22 @@ class StandbyClusterTest {
                 .isEqualTo(tail);
         awaitRows(primary, "SELECT (topics, problems) FROM rowlock.v_links", "(1,{})");
         awaitCopy(standby, primary);
+        aRightThatTheStandbyLacksHoldsThePromotionBack();
         run("Switch back", 1);
         write(primary);
+    }
+
+    private void aRightThatTheStandbyLacksHoldsThePromotionBack() {
+        try (Admin admin = Clients.admin(primary)) {
+            AclBinding revoked = Rights.allow("carol", AclOperation.READ, ResourceType.TOPIC, ORDERS);
+            Clients.done(admin.createAcls(List.of(revoked)).all());
+            Wait.until(
+                    "the promotion names the ACL",
+                    () -> shell("rowlock -b $PRIMARY link promote back --yes --wait 3s 2>&1 || true")
+                            .contains("User:carol"));
+            awaitRows(primary, "SELECT state FROM rowlock.v_link_topics", "copying");
+            Clients.done(admin.deleteAcls(List.of(revoked.toFilter())).all());
+        }
     }
 
     private static String block(String section, String language, int index) throws IOException {

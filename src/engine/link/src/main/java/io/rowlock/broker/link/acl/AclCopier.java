@@ -11,7 +11,9 @@ import io.rowlock.broker.cluster.link.LinkDefinition;
 import io.rowlock.broker.cluster.link.LinkedTopic;
 import io.rowlock.broker.cluster.security.AuthorizationMode;
 import io.rowlock.broker.cluster.store.MetadataStore;
+import io.rowlock.broker.cluster.undo.DeletedTopicIds;
 import io.rowlock.broker.link.source.LinkException;
+import io.rowlock.broker.link.source.SourceOrigins;
 import io.rowlock.broker.link.spi.MetadataCopier;
 import io.rowlock.broker.security.sasl.ScramUsers;
 import io.rowlock.ports.async.Stages;
@@ -20,6 +22,7 @@ import io.rowlock.protocol.acl.Permission;
 import io.rowlock.protocol.acl.ResourceType;
 import io.rowlock.protocol.link.LinkSettingNames;
 import io.rowlock.protocol.message.AlterLinkResponse.LinkFinding;
+import io.rowlock.protocol.message.DescribeLinksResponse.TopicOrigin;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -33,6 +36,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Keeps a link's ACLs equal to those of its source. It replaces them in one transaction, because a missing DENY grants access. */
 public final class AclCopier implements MetadataCopier {
@@ -135,14 +139,33 @@ public final class AclCopier implements MetadataCopier {
      */
     @Override
     public CompletionStage<List<LinkFinding>> beforePromotion(Scope scope, Predicate<String> promoted) {
+        if (!copiesAcls(scope.link())) {
+            return CompletableFuture.completedFuture(List.of());
+        }
         MetadataImage now = image.get();
-        List<String> returning = now.topics().stream()
+        List<TopicInfo> topics = now.topics().stream()
+                .filter(topic -> LinkedTopic.isLinked(topic.configs()))
                 .filter(topic ->
-                        LinkedTopic.isLinked(topic.configs()) && LinkedTopic.failbackMillis(topic.configs()) >= 0)
-                .map(TopicInfo::name)
-                .filter(promoted.and(scope.topicNames()::contains))
+                        promoted.test(topic.name()) && scope.topicNames().contains(topic.name()))
                 .toList();
-        if (returning.isEmpty() || !copiesAcls(scope.link())) {
+        return SourceOrigins.read(
+                        scope.source(), topics.stream().map(TopicInfo::name).toList())
+                .thenCompose(origins -> revokedRights(
+                        scope,
+                        topics.stream()
+                                .filter(topic -> isReturning(now, topic, origins.get(topic.name())))
+                                .map(TopicInfo::name)
+                                .toList()));
+    }
+
+    /** The link has taken over this cluster's original, or has copied it again after its deletion. */
+    private static boolean isReturning(MetadataImage image, TopicInfo topic, @Nullable TopicOrigin origin) {
+        return LinkedTopic.failbackMillis(topic.configs()) >= 0
+                || (origin != null && DeletedTopicIds.contains(image, origin.sourceTopicId()));
+    }
+
+    private CompletionStage<List<LinkFinding>> revokedRights(Scope scope, List<String> returning) {
+        if (returning.isEmpty()) {
             return CompletableFuture.completedFuture(List.of());
         }
         return AclReader.read(scope)

@@ -5,11 +5,8 @@ import io.rowlock.broker.cluster.link.LinkedTopic;
 import io.rowlock.broker.cluster.store.ConfigChange;
 import io.rowlock.broker.cluster.store.ConfigResource;
 import io.rowlock.broker.link.source.LinkClient;
-import io.rowlock.broker.link.source.SourceRequest;
 import io.rowlock.broker.link.spi.LinkEnvironment;
 import io.rowlock.protocol.message.AlterLinkResponse.LinkFinding;
-import io.rowlock.protocol.message.DescribeLinksRequest;
-import io.rowlock.protocol.message.DescribeLinksResponse;
 import io.rowlock.protocol.message.DescribeLinksResponse.TopicOrigin;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +15,6 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -27,18 +23,6 @@ import org.jspecify.annotations.Nullable;
  * where that copy ended, so that it is a prefix of the source's.
  */
 record Failback(LinkEnvironment node, LinkClient client) {
-
-    /** Reads where the source's topics came from. Only Rowlock knows that, and only a user with Describe on its cluster may read it. */
-    CompletionStage<Map<String, TopicOrigin>> origins(List<String> topics) {
-        if (topics.isEmpty()) {
-            return CompletableFuture.completedFuture(Map.of());
-        }
-        DescribeLinksRequest request = new DescribeLinksRequest().setOriginsOf(topics);
-        return client.source()
-                .sendIfSupported(SourceRequest.of(request, 0, 0, DescribeLinksResponse.class))
-                .thenApply(response -> response.orElseGet(DescribeLinksResponse::new).origins().stream()
-                        .collect(Collectors.toMap(TopicOrigin::name, origin -> origin, (first, second) -> first)));
-    }
 
     /** Whether the source's topic was promoted from the local one, and the local one was not promoted from it since. */
     static boolean applies(TopicInfo local, @Nullable TopicOrigin origin, UUID sourceTopicId) {

@@ -13,6 +13,7 @@ import io.rowlock.broker.config.BrokerSettings;
 import io.rowlock.broker.config.topic.DeletionProtection;
 import io.rowlock.broker.link.source.LinkClient;
 import io.rowlock.broker.link.source.LinkException;
+import io.rowlock.broker.link.source.SourceOrigins;
 import io.rowlock.broker.link.source.SourceTopics;
 import io.rowlock.broker.link.spi.LinkEnvironment;
 import io.rowlock.ports.async.Stages;
@@ -111,8 +112,8 @@ final class TopicSync {
         copying.forEach(topic -> described.add(topic.name()));
         return CopiedSettings.read(client.source(), described, node.settings().get(), findings::add)
                 .thenCompose(this::apply)
-                .thenCompose(done ->
-                        failback.origins(existing.stream().map(TopicInfo::name).toList()))
+                .thenCompose(done -> SourceOrigins.read(
+                        client.source(), existing.stream().map(TopicInfo::name).toList()))
                 .thenCompose(origins -> Stages.forEach(existing, topic -> takeOver(topic, origins.get(topic.name()))))
                 .thenApply(obstacles -> {
                     obstacles.forEach(obstacle -> obstacle.ifPresent(findings::add));

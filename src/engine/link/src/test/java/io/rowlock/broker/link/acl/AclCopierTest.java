@@ -16,6 +16,7 @@ import io.rowlock.broker.cluster.link.LinkDefinition.Mode;
 import io.rowlock.broker.cluster.link.LinkedTopic;
 import io.rowlock.broker.cluster.memory.InMemoryMetadataStore;
 import io.rowlock.broker.cluster.security.AuthorizationMode;
+import io.rowlock.broker.cluster.undo.DeletedTopicIds;
 import io.rowlock.broker.link.source.SourceCluster;
 import io.rowlock.broker.link.spi.MetadataCopier.Scope;
 import io.rowlock.net.peer.PeerConnection;
@@ -38,6 +39,8 @@ import io.rowlock.protocol.message.DescribeAclsResponse.DescribeAclsResource;
 import io.rowlock.protocol.message.DescribeClientQuotasResponse;
 import io.rowlock.protocol.message.DescribeClientQuotasResponse.EntityData;
 import io.rowlock.protocol.message.DescribeClientQuotasResponse.EntryData;
+import io.rowlock.protocol.message.DescribeLinksResponse;
+import io.rowlock.protocol.message.DescribeLinksResponse.TopicOrigin;
 import io.rowlock.protocol.message.DescribeUserScramCredentialsResponse;
 import io.rowlock.protocol.message.DescribeUserScramCredentialsResponse.DescribeUserScramCredentialsResult;
 import io.rowlock.protocol.message.ListGroupsResponse;
@@ -71,6 +74,7 @@ class AclCopierTest {
     private final LinkDefinition link = link("one");
     private long nowMillis;
     private Set<String> orphans = Set.of();
+    private final DescribeLinksResponse origins = new DescribeLinksResponse();
     private DescribeAclsResponse described = new DescribeAclsResponse();
 
     @BeforeEach
@@ -198,6 +202,28 @@ class AclCopierTest {
 
         sourceHas(READ);
         assertThat(beforePromotion("orders")).isEmpty();
+    }
+
+    @Test
+    void aTopicThatWasDeletedAndCopiedAgainReturnsToo() {
+        UUID id = new UUID(1, 1);
+        UUID original = new UUID(2, 2);
+        update(entries -> AclRules.create(entries, List.of(READ)));
+        localTopics.add(new TopicInfo(
+                id,
+                "orders",
+                false,
+                List.of(),
+                LinkedTopic.copying(link.name(), id, id).addTo(Map.of())));
+        origins.setOrigins(List.of(new TopicOrigin().setName("orders").setSourceTopicId(original)));
+        assertThat(beforePromotion("orders"))
+                .as("the source has it from a third cluster")
+                .isEmpty();
+
+        update(entries ->
+                entries.update(DeletedTopicIds.STORED, Map.of(List.of(original.toString()), List.of("1")), Set.of()));
+
+        assertThat(beforePromotion("orders")).extracting(LinkFinding::subject).containsExactly("ACL " + READ);
     }
 
     @Test
@@ -423,6 +449,7 @@ class AclCopierTest {
                                             .setEntity(List.of(new EntityData()
                                                     .setEntityType("user")
                                                     .setEntityName("bob")))));
+                        case DESCRIBE_LINKS -> origins;
                         default -> described;
                     });
         }
