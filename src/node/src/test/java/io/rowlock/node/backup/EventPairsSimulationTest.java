@@ -63,6 +63,8 @@ class EventPairsSimulationTest {
     @CsvSource(delimiter = ';', textBlock = """
         share offsets are not copied; FAILOVER; [jobs]; broker.group.CopiedShareOffsets; changes.isEmpty(); true
         positions stay; RESTORE; [problems after RESTORE]; broker.outbox.PositionRewind; lowered.isEmpty(); true
+        a restore leaves no gap; RESTORE; [the payment at offset; broker.cluster.rules.BucketRestoreRules; gaps(image, divergences); Map.of()
+        a failover leaves no gap; FAILOVER; [the payment at offset; broker.link.control.LinkSession; gaps.isEmpty(); true
         a table drops its rows; RESTORE; [table]; broker.outbox.sink.SinkPlan; !isTable || keepsRows; !isTable
         startup settings are lost; RESTORE; [retention]; node.backup.RestorePlan; putAll(addedSettings()); clear()
         """)
