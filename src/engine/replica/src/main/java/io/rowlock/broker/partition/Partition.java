@@ -427,7 +427,7 @@ public final class Partition {
             return true;
         }
         AtomicReference<AppendOutcome> outcome = new AtomicReference<>();
-        if (stageNow(append.precededBy(gap, outcome::set))) {
+        if (stageNow(append.forGap(gap, outcome::set))) {
             return true;
         }
         AppendOutcome rejection = Objects.requireNonNull(outcome.get());

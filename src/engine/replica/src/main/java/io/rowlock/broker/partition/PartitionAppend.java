@@ -162,8 +162,8 @@ public final class PartitionAppend {
         return true;
     }
 
-    /** An append of batches that have their offsets, with the acknowledgement and the deadline of this one. */
-    PartitionAppend precededBy(ByteBuf batches, Consumer<AppendOutcome> onOutcome) {
+    /** Returns the append of the gap before this one, with the same {@code acks} and deadline. */
+    PartitionAppend forGap(ByteBuf batches, Consumer<AppendOutcome> onOutcome) {
         PartitionAppend first = new PartitionAppend(partition, batches, acks, deadlineNanos, onOutcome);
         first.setOrigin(AppendOrigin.LINK);
         return first;
