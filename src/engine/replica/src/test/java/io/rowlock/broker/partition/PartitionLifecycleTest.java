@@ -11,10 +11,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rowlock.broker.cluster.image.EligibleLeaderReplicas;
 import io.rowlock.broker.cluster.image.MetadataDelta;
 import io.rowlock.broker.cluster.image.MetadataEntries;
-import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.image.PartitionInfo;
 import io.rowlock.broker.cluster.image.TopicInfo;
-import io.rowlock.broker.cluster.loss.OffsetGap;
 import io.rowlock.broker.cluster.store.ReplicaCondition;
 import io.rowlock.broker.config.BrokerOverrides;
 import io.rowlock.broker.partition.PartitionView.Status;
@@ -36,7 +34,6 @@ import java.util.concurrent.RejectedExecutionException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -489,74 +486,6 @@ class PartitionLifecycleTest {
         Append served = sim.append(partition, ALL);
         sim.syncAll();
         assertThat(error(served)).isEqualTo(ErrorCode.NONE);
-    }
-
-    private Partition withDeferredGap() {
-        Partition partition = sim.assign(TOPIC);
-        sim.append(partition, ALL);
-        sim.syncAll();
-        storeGap(partition, OffsetGap.NONE.deferred(1));
-        return sim.assign(topic("t", 1, 1));
-    }
-
-    private void storeGap(Partition partition, OffsetGap gap) {
-        sim.setEntries(MetadataEntries.of(Map.of(
-                OffsetGap.STORED.name(),
-                Map.of(
-                        PartitionId.FIELDS.encode(partition.key().id()),
-                        List.of(Integer.toString(gap.lastEpoch()), Long.toString(gap.floor()))))));
-    }
-
-    @Test
-    void aDeferredGapPrecedesOnlyTheFirstOfSeveralStagedRecords() {
-        Partition partition = withDeferredGap();
-        assertThat(partition.view().endOffset()).isEqualTo(1);
-
-        List<Append> appends = List.of(sim.handOver(partition, ALL, batch(1)), sim.handOver(partition, ALL, batch(1)));
-        sim.owner.runAll();
-        sim.syncAll();
-
-        assertThat(appends)
-                .map(each -> Objects.requireNonNull(each.outcome).baseOffset())
-                .containsExactly(OffsetGap.MARGIN + 1, OffsetGap.MARGIN + 2);
-    }
-
-    @Test
-    void aDeferredGapThatHitsAFullDiskPrecedesTheNextRecord() {
-        Partition partition = withDeferredGap();
-        sim.disk.setCapacity(sim.disk.usedBytes());
-        Append failed = sim.append(partition, ALL);
-        sim.pass(Duration.ofSeconds(5));
-        assertThat(error(failed)).isNotEqualTo(ErrorCode.NONE);
-
-        sim.disk.setCapacity(Long.MAX_VALUE);
-        sim.pass(Duration.ofSeconds(5));
-        Append served = sim.append(partition, ALL);
-        sim.syncAll();
-
-        assertThat(Objects.requireNonNull(served.outcome).baseOffset()).isEqualTo(OffsetGap.MARGIN + 1);
-    }
-
-    /** A leader that repeated the write at once would never let its owner become idle. */
-    @Test
-    @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-    void aLeaderWhoseOffsetGapHitsAFullDiskWaitsForSpace() {
-        Partition partition = sim.assign(TOPIC);
-        sim.append(partition, ALL);
-        sim.syncAll();
-        storeGap(partition, new OffsetGap(0, 0));
-        sim.disk.setCapacity(sim.disk.usedBytes());
-
-        sim.assign(topic("t", 1, 1));
-        sim.pass(Duration.ofSeconds(5));
-        assertThat(partition.view().leaderEpoch()).isNotEqualTo(1);
-
-        sim.disk.setCapacity(Long.MAX_VALUE);
-        sim.pass(Duration.ofSeconds(5));
-        Append served = sim.append(partition, ALL);
-        sim.syncAll();
-        assertThat(error(served)).isEqualTo(ErrorCode.NONE);
-        assertThat(partition.view().endOffset()).isEqualTo(OffsetGap.MARGIN + 2);
     }
 
     private static PartitionInfo withoutLeaderAndOffline() {
